@@ -57,6 +57,9 @@ public final class HttpServer implements AutoCloseable {
     /** Bodies are megabytes: read in Jetty's 8 KB each of them would take hundreds of reads. */
     private static final int READ_BYTES = 64 * 1024;
 
+    /** What an answer that is read slowly may have in memory: rows, text and garbage. */
+    private static final long ANSWER_BYTES = 16 << 20;
+
     /** Room for the error and for the shards that an answer lacks. */
     private static final int REPLY_HEADER_BYTES_MAX = 64 * 1024;
 
@@ -67,10 +70,12 @@ public final class HttpServer implements AutoCloseable {
 
     private final Server server;
     private final ServerConnector connector;
+    private final QueryLine queries;
 
-    private HttpServer(Server server, ServerConnector connector) {
+    private HttpServer(Server server, ServerConnector connector, QueryLine queries) {
         this.server = server;
         this.connector = connector;
+        this.queries = queries;
     }
 
     /**
@@ -96,6 +101,8 @@ public final class HttpServer implements AutoCloseable {
             long nodeNumber)
             throws IOException {
         RequestThreads threads = new RequestThreads(config.threadsMax());
+        QueryLine queries =
+                new QueryLine(config.queriesAtOnceMax(), suspendedMax(config), config.threadsMax());
         Server server = new Server(threads);
         ServerConnector connector = new ServerConnector(server, 1, 1, protocols(config));
         connector.setHost(config.bind().getHostString());
@@ -120,11 +127,12 @@ public final class HttpServer implements AutoCloseable {
                         console,
                         clock,
                         nodeNumber,
+                        queries,
                         threads);
         server.setHandler(new GracefulHandler(RequestCounts.around(router, metrics)));
         server.setErrorHandler(new MalformedRequests());
         server.setStopTimeout(STOP_MS);
-        HttpServer started = new HttpServer(server, connector);
+        HttpServer started = new HttpServer(server, connector, queries);
         try {
             server.start();
         } catch (Exception e) {
@@ -190,6 +198,7 @@ public final class HttpServer implements AutoCloseable {
             Console console,
             InstantSource clock,
             long nodeNumber,
+            QueryLine queries,
             Executor threads) {
         String version = ServerVersion.influx();
         BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
@@ -205,7 +214,6 @@ public final class HttpServer implements AutoCloseable {
         WriteEndpoint.Format samples =
                 (body, length, precision, now) -> prometheus.points(body, length);
         WriteLine line = new WriteLine(config.limits());
-        QueryLine queries = new QueryLine(config.queriesAtOnceMax(), config.threadsMax());
         UnaryOperator<Endpoint> forUsers = each -> new AuthenticatedEndpoint(accounts, each);
         UnaryOperator<Endpoint> forPings =
                 accounts.settings().pings() ? forUsers : UnaryOperator.identity();
@@ -273,6 +281,18 @@ public final class HttpServer implements AutoCloseable {
 
     private static Throwable innermost(Throwable failure) {
         return failure.getCause() == null ? failure : innermost(failure.getCause());
+    }
+
+    /** As many as the heap has room for, beside the queries that run. */
+    private static int suspendedMax(HttpConfig config) {
+        long answers = Runtime.getRuntime().maxMemory() / ANSWER_BYTES;
+        return (int)
+                Math.max(0, Math.min(answers, config.threadsMax()) - config.queriesAtOnceMax());
+    }
+
+    /** Lets other queries run while clients do not read their answers; call it periodically. */
+    public void suspendBlockedQueries() {
+        queries.suspendBlocked();
     }
 
     /** How many requests have come since the start, whatever they ask for. */

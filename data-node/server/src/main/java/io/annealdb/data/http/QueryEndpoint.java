@@ -117,7 +117,7 @@ final class QueryEndpoint implements Endpoint {
                                 exchange.method().equals("GET"),
                                 chunkRows(form),
                                 config.limits().rowsMax());
-                AnswerBuffer buffer = buffer(exchange, contentType(accepted), run);
+                AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn);
                 run.writeTo(format(accepted, buffer, Epoch.parse(form.get("epoch")), pretty));
             } catch (QueryException tooMany) {
                 AnswerBuffer buffer =
@@ -200,7 +200,8 @@ final class QueryEndpoint implements Endpoint {
         }
     }
 
-    private AnswerBuffer buffer(Exchange exchange, String contentType, StatementRun run) {
+    private AnswerBuffer buffer(
+            Exchange exchange, String contentType, StatementRun run, QueryLine.Turn turn) {
         return new AnswerBuffer(
                 config.heldBytesMax(),
                 bytes -> {
@@ -209,7 +210,8 @@ final class QueryEndpoint implements Endpoint {
                         incompleteAnswers.mark();
                         exchange.setHeader("X-Anneal-Incomplete", incomplete);
                     }
-                    return exchange.open(run.unavailable() ? 503 : 200, contentType, bytes);
+                    return turn.to(
+                            exchange.open(run.unavailable() ? 503 : 200, contentType, bytes));
                 });
     }
 

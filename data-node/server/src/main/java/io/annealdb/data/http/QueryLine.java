@@ -3,32 +3,127 @@ package io.annealdb.data.http;
 import io.annealdb.query.ast.ServerStatement;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Statement;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Where queries wait for their turn when very many come at once. They have half of the threads, to
  * run in or to wait in: the others are for writes, and for whoever looks at what runs and ends it.
+ *
+ * <p>A query that is blocked on its client is suspended, and another one gets its turn: a few
+ * clients that read slowly, or not at all, would block all others.
  */
 final class QueryLine {
     private final Semaphore turns;
+    private final Semaphore suspensions;
+    private final Set<Running> running = ConcurrentHashMap.newKeySet();
     private final int most;
     private final AtomicInteger come = new AtomicInteger();
 
     /**
      * @param atOnceMax queries that run
+     * @param suspendedMax queries that are suspended
      * @param threads of all requests
      */
-    QueryLine(int atOnceMax, int threads) {
+    QueryLine(int atOnceMax, int suspendedMax, int threads) {
         this.turns = new Semaphore(atOnceMax, true);
+        this.suspensions = new Semaphore(suspendedMax);
         this.most = threads / 2;
     }
 
     /** Of one query. */
     interface Turn extends AutoCloseable {
+        /** The stream to the client; while it is blocked for long, other queries run. */
+        default OutputStream to(OutputStream client) {
+            return client;
+        }
+
         @Override
         void close();
+    }
+
+    private final class Running implements Turn {
+        private boolean sending; // guarded by this, as all below
+        private boolean blocked; // on the same bytes since the last check
+        private boolean suspended;
+
+        @Override
+        public OutputStream to(OutputStream client) {
+            return new FilterOutputStream(client) {
+                @Override
+                public void write(int one) throws IOException {
+                    write(new byte[] {(byte) one}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int from, int count) throws IOException {
+                    begin();
+                    out.write(bytes, from, count);
+                    resume();
+                }
+
+                @Override
+                public void flush() throws IOException {
+                    begin();
+                    out.flush();
+                    resume();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    begin();
+                    out.close();
+                }
+            };
+        }
+
+        private synchronized void begin() {
+            sending = true;
+            blocked = false;
+        }
+
+        private void resume() {
+            synchronized (this) {
+                sending = false;
+                if (!suspended) {
+                    return;
+                }
+            }
+            turns.acquireUninterruptibly();
+            synchronized (this) {
+                suspended = false;
+            }
+            suspensions.release();
+        }
+
+        private synchronized void suspendBlocked() {
+            if (sending && blocked && !suspended && suspensions.tryAcquire()) {
+                suspended = true;
+                turns.release();
+            }
+            blocked = sending;
+        }
+
+        @Override
+        public void close() {
+            running.remove(this);
+            synchronized (this) {
+                sending = false;
+                (suspended ? suspensions : turns).release();
+            }
+            come.decrementAndGet();
+        }
+    }
+
+    /** Suspends queries that are blocked on their clients since the last call. */
+    void suspendBlocked() {
+        running.forEach(Running::suspendBlocked);
     }
 
     /**
@@ -50,10 +145,9 @@ final class QueryLine {
                             + " QUERIES and KILL QUERY are served)");
         }
         turns.acquireUninterruptibly();
-        return () -> {
-            turns.release();
-            come.decrementAndGet();
-        };
+        Running query = new Running();
+        running.add(query);
+        return query;
     }
 
     private static boolean isAboutQueries(Statement statement) {

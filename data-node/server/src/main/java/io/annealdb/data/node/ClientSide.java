@@ -33,6 +33,7 @@ import java.util.function.Supplier;
  */
 final class ClientSide {
     private static final Duration LOOK_FOR_OVERDUE = Duration.ofSeconds(1);
+    private static final Duration SLOW_CLIENTS_INTERVAL = Duration.ofSeconds(1);
 
     private ClientSide() {}
 
@@ -153,6 +154,9 @@ final class ClientSide {
                         clock,
                         parts.self().value());
         opened.keep(api::close);
+        Scheduler.Task slowClients =
+                scheduler.every(SLOW_CLIENTS_INTERVAL, api::suspendBlockedQueries);
+        opened.keep(slowClients::cancel);
         return api;
     }
 

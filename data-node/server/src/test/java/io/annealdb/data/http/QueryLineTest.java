@@ -1,0 +1,94 @@
+package io.annealdb.data.http;
+
+import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.query.ast.Statement;
+import io.annealdb.query.grammar.InfluxQl;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A line of one query at once. */
+@Timeout(30)
+class QueryLineTest {
+    private static final List<Statement> SELECT = InfluxQl.parse("SELECT v FROM m", Map.of());
+
+    private final QueryLine line = new QueryLine(1, 2, 20);
+    private final CountDownLatch reads = new CountDownLatch(1);
+
+    /** Of a client that reads nothing until the test says so. */
+    private OutputStream blocked(CountDownLatch begun) {
+        return new OutputStream() {
+            @Override
+            public void write(int one) {
+                begun.countDown();
+                awaitUninterruptibly(reads);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int count) {
+                write(0);
+            }
+        };
+    }
+
+    private CompletableFuture<Void> answerOneWhoDoesNotRead() {
+        CountDownLatch begun = new CountDownLatch(1);
+        CompletableFuture<Void> answered =
+                CompletableFuture.runAsync(
+                        () -> {
+                            try (QueryLine.Turn turn = line.await(SELECT);
+                                    OutputStream client = turn.to(blocked(begun))) {
+                                client.write(new byte[10]);
+                            } catch (IOException e) {
+                                throw new AssertionError(e);
+                            }
+                        },
+                        task -> new Thread(task).start());
+        awaitUninterruptibly(begun);
+        return answered;
+    }
+
+    private CompletableFuture<QueryLine.Turn> next() {
+        return CompletableFuture.supplyAsync(
+                () -> line.await(SELECT), task -> new Thread(task).start());
+    }
+
+    @Test
+    void aQueryWhoseClientDoesNotReadLetsOthersRun() {
+        CompletableFuture<Void> stuck = answerOneWhoDoesNotRead();
+        CompletableFuture<QueryLine.Turn> next = next();
+        line.suspendBlocked();
+        assertThat(next).as("it may just have begun to send").isNotDone();
+        line.suspendBlocked();
+        QueryLine.Turn running = next.join();
+        reads.countDown();
+        assertThat(stuck).as("it goes on in its turn").isNotDone();
+        running.close();
+        stuck.join();
+        line.await(SELECT).close();
+    }
+
+    @Test
+    void howManyAreSuspendedIsBounded() {
+        List<CompletableFuture<Void>> stuck = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            stuck.add(answerOneWhoDoesNotRead());
+            line.suspendBlocked();
+            line.suspendBlocked();
+        }
+        CompletableFuture<QueryLine.Turn> next = next();
+        line.suspendBlocked();
+        assertThat(next).isNotDone();
+        reads.countDown();
+        next.join().close();
+        stuck.forEach(CompletableFuture::join);
+    }
+}

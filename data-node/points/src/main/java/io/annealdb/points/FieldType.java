@@ -1,5 +1,10 @@
 package io.annealdb.points;
 
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * The type of a field's values. The order is the order in which reads choose where a shard holds
  * several types of one field (rules.md S5); the code goes into files and messages.
@@ -43,5 +48,22 @@ public enum FieldType {
             throw new IllegalArgumentException("unknown field type code " + code);
         }
         return BY_CODE[code];
+    }
+
+    /** The fields that either has, each with the types of both; neither is changed. */
+    public static Map<String, Set<FieldType>> union(
+            Map<String, Set<FieldType>> some, Map<String, Set<FieldType>> others) {
+        if (others.isEmpty() || others.equals(some)) {
+            return some;
+        }
+        Map<String, Set<FieldType>> all = new HashMap<>(some);
+        others.forEach((field, types) -> all.merge(field, types, FieldType::both));
+        return all;
+    }
+
+    private static Set<FieldType> both(Set<FieldType> some, Set<FieldType> others) {
+        Set<FieldType> both = EnumSet.copyOf(some);
+        both.addAll(others);
+        return both;
     }
 }

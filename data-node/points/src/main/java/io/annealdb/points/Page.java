@@ -38,6 +38,9 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
      * @param bytesMax heap of its names, about; the first has its place whatever it takes
      */
     public record Wanted<T extends Name<T>>(T after, long bytesMax) {
+        /** Pages that are added up stop growing here: the sum has to fit into a message. */
+        private static final long SUM_BYTES_MAX = 8 << 20;
+
         public Wanted {
             if (bytesMax < 1) {
                 throw new IllegalArgumentException("a page of " + bytesMax + " bytes");
@@ -54,6 +57,13 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             return bytesMax == Long.MAX_VALUE
                     ? this
                     : new Wanted<>(after, Math.min(bytesMax, bytes));
+        }
+
+        /** One page in the place of several of this size. */
+        public Wanted<T> times(int pages) {
+            return bytesMax >= SUM_BYTES_MAX
+                    ? this
+                    : new Wanted<>(after, Math.min(SUM_BYTES_MAX, bytesMax * pages));
         }
 
         /** Whether a name comes before the page. */

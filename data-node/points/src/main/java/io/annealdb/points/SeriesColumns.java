@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
  * @param times ns, strictly ascending or strictly descending as asked
  */
 public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
+    /** What an array or a small object takes beside its values. */
+    private static final int OBJECT_BYTES = 24;
+
     /**
      * The values of one field.
      *
@@ -32,6 +35,23 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
                                 new String(texts[(int) bits[row]], StandardCharsets.UTF_8));
             };
         }
+    }
+
+    /** What it takes, about. */
+    public long heapBytes() {
+        long bytes = series.heapBytes() + 3 * OBJECT_BYTES + 8L * size();
+        for (Column column : columns) {
+            if (column.type() != null) {
+                bytes += 2 * OBJECT_BYTES + 8L * size();
+                bytes += column.present() == null ? 0 : size();
+                if (column.texts() != null) {
+                    for (byte[] text : column.texts()) {
+                        bytes += text == null ? 0 : OBJECT_BYTES + text.length;
+                    }
+                }
+            }
+        }
+        return bytes;
     }
 
     public int size() {

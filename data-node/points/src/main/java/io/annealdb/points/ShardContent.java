@@ -5,41 +5,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.TreeMap;
 
 /**
  * What a copy of a shard holds, to be read: of visible points alone, merged by stamp, deletes
  * applied. For one thread.
  */
-public interface ShardContent {
-    /** Measurements of the series of which a point is visible. */
-    SortedSet<String> measurements(SeriesPredicate predicate);
-
-    /** Series of which a point is visible. */
-    Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted);
-
-    /**
-     * How many series have a visible point.
-     *
-     * @param alone whether they are not to be counted with those of other shards
-     */
-    default SeriesSketch count(SeriesPredicate predicate, boolean alone) {
-        return SeriesSketch.of(wanted -> series(predicate, wanted));
-    }
-
-    /** By measurement: the tags of the series of which a point is visible. */
-    SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate predicate);
-
-    /**
-     * The values that series with a visible point have.
-     *
-     * @param keys the tags asked for
-     */
-    Page<TagValue> tagValues(
-            SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted);
-
+public interface ShardContent extends NameSource {
     /** The fields of a measurement, each with all types that the shard holds of it. */
     Map<String, Set<FieldType>> fields(String measurement);
+
+    @Override
+    default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
+            SeriesPredicate predicate) {
+        SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
+        measurements(predicate).forEach(name -> all.put(name, fields(name)));
+        return all;
+    }
 
     /** What a scan of so much time would read; reads nothing. */
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);

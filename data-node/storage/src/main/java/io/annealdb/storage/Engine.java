@@ -1,6 +1,7 @@
 package io.annealdb.storage;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.ShardId;
 import java.io.Closeable;
 import java.io.IOException;
@@ -40,6 +41,16 @@ public interface Engine extends Closeable {
 
     /** The shard if this folder has held it, whatever its health. */
     Optional<Shard> shard(ShardId id);
+
+    /**
+     * The names in several shards together. What fails is thrown by the result, as by a {@link
+     * ShardView}.
+     *
+     * @param ids at least one
+     * @param progress called as the work goes on; ends it by throwing
+     * @throws IOException if this folder does not hold one, or they are not of one database
+     */
+    NameSource names(List<ShardId> ids, Runnable progress) throws IOException;
 
     /** Every shard that this folder has held and that was not dropped, but for those unopened. */
     List<Shard> shards();

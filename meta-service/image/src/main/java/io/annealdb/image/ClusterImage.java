@@ -112,7 +112,12 @@ public final class ClusterImage {
     }
 
     public Optional<RemovedNode> removedNode(NodeId id) {
-        return removedNodes.stream().filter(node -> node.id().equals(id)).findFirst();
+        for (RemovedNode node : removedNodes) {
+            if (node.id().equals(id)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     /** By name. */
@@ -279,7 +284,12 @@ public final class ClusterImage {
     }
 
     public Optional<DataNodeInfo> dataNode(NodeId id) {
-        return dataNodes.stream().filter(node -> node.id().equals(id)).findFirst();
+        for (DataNodeInfo node : dataNodes) {
+            if (node.id().equals(id)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     /** What people call a data node: its name, or "node 3" if it is not of the cluster. */

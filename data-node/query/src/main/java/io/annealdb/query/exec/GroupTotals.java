@@ -33,14 +33,14 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private final PickedRow beside;
     private final boolean closed;
     private final boolean ascending;
-    private final ColumnReader reader;
     private final Holding holding;
     private final HeldBytes held;
     private Runnable release = () -> {};
-    private HeldGroups groups; // all, or those that came last
+    private HeldGroups groups; // all, or those that came last; null until there is one
     private GroupRuns runs; // on disk; null as long as memory has room for all
     private ReadGroups read; // null until somebody asks for groups: no rows may come in after that
-    private final GroupText text;
+    private ColumnReader reader; // null until rows come, as the next
+    private GroupText text;
     private SeriesKey series; // whose rows came last, and its group
     private int ofSeries;
 
@@ -66,43 +66,60 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.beside = beside;
         this.closed = wanted != null;
         this.ascending = ascending;
-        this.reader = what.reader();
-        this.text = new GroupText(what.tags());
-        this.groups = new HeldGroups(what, beside);
         if (closed) {
-            wanted.forEach(groups.numbers()::of);
+            wanted.forEach(groups().numbers()::of);
         }
+    }
+
+    /** Made when it is needed: of a short query most shards have no rows. */
+    private HeldGroups groups() {
+        if (groups == null) {
+            groups = new HeldGroups(what, beside);
+        }
+        return groups;
+    }
+
+    private ColumnReader reader() {
+        if (reader == null) {
+            reader = what.reader();
+        }
+        return reader;
+    }
+
+    /** Whether it has no group at all. */
+    public boolean isEmpty() {
+        return runs == null && (groups == null || groups.size() == 0);
     }
 
     @Override
     public boolean takes(SeriesSummary run) {
-        boolean taken = groups.states().takes(group(run.series()), run, reader);
+        boolean taken = groups().states().takes(group(run.series()), run, reader());
         notice();
         return taken;
     }
 
     @Override
     public void take(SeriesColumns run) {
-        add(reader.read(run));
+        add(reader().read(run));
     }
 
     /** Takes in a run whose first columns are the arguments of the aggregates, in order. */
     public void add(SeriesColumns run) {
         int group = group(run.series());
         if (group >= 0) {
-            groups.states().add(group, run);
+            groups().states().add(group, run);
             notice();
         }
     }
 
     /** Rows of groups that are known add nothing, and cost no notice. */
     private void notice() {
-        long bytes = groups.heapBytes();
+        long bytes = groups().heapBytes();
         if (held.isDue(bytes)) {
-            long ofRows = closed ? groups.states().heapBytes() : bytes;
+            long ofRows = closed ? groups().states().heapBytes() : bytes;
             if (holding.spill().wants(bytes - held.notified(), ofRows) && !hasFewLarge()) {
                 writeDown();
-                bytes = groups.heapBytes();
+                bytes = groups().heapBytes();
             }
             held.are(bytes);
         }
@@ -112,7 +129,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * Whether groups would be as large again when they are read: then writing them gains nothing.
      */
     private boolean hasFewLarge() {
-        return groups.states().pickedBytes() / Math.max(1, groups.size())
+        return groups().states().pickedBytes() / Math.max(1, groups().size())
                 > holding.spill().bytesInMemory() / GroupRuns.LARGEST;
     }
 
@@ -120,8 +137,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (runs == null) {
             runs = new GroupRuns(what, beside, holding.spill());
         }
-        runs.add(groups);
-        groups = closed ? groups.withoutRows(what, beside) : new HeldGroups(what, beside);
+        runs.add(groups());
+        groups = closed ? groups().withoutRows(what, beside) : new HeldGroups(what, beside);
         series = null;
         held.release();
     }
@@ -129,10 +146,11 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private int group(SeriesKey of) {
         if (of != series) {
             series = of;
+            text = text == null ? new GroupText(what.tags()) : text;
             text.read(of);
-            ofSeries = groups.numbers().find(text);
+            ofSeries = groups().numbers().find(text);
             if (ofSeries < 0 && !closed) {
-                ofSeries = groups.numbers().of(text.key());
+                ofSeries = groups().numbers().of(text.key());
             }
         }
         return ofSeries;
@@ -140,17 +158,21 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Takes in what other rows come to, and closes that. */
     public void merge(GroupTotals others) {
+        if (others.isEmpty()) {
+            others.close();
+            return;
+        }
         if (others.runs != null) {
             mergeRuns(others);
         }
-        if (groups.size() == 0 && !closed && !beside.ofSubquery()) {
-            HeldGroups known = others.groups;
+        if ((groups == null || groups.size() == 0) && !closed && !beside.ofSubquery()) {
+            HeldGroups known = others.groups();
             others.close();
             groups = known;
             notice();
             return;
         }
-        merge(others.groups);
+        merge(others.groups());
         others.close();
     }
 
@@ -166,12 +188,17 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private void merge(HeldGroups others) {
         for (int other = 0; other < others.size(); other++) {
             GroupKey key = others.numbers().key(other);
-            int here = closed ? groups.numbers().find(key) : groups.numbers().of(key);
+            int here = closed ? groups().numbers().find(key) : groups().numbers().of(key);
             if (here >= 0) {
-                groups.states().merge(here, others.states(), other);
+                groups().states().merge(here, others.states(), other);
                 notice();
             }
         }
+    }
+
+    /** What the groups in memory take, about. */
+    long heapBytes() {
+        return groups().heapBytes();
     }
 
     /** Has something done when these are closed. */
@@ -183,7 +210,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /** They are needed no more, and may be garbage from here on. */
     @Override
     public void close() {
-        groups = new HeldGroups(what, beside);
+        groups = null;
         runs = null;
         read = null;
         held.release();
@@ -192,7 +219,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     private ReadGroups read() {
         if (read == null && runs == null) {
-            read = new ReadGroups(groups, Collections.emptyIterator(), ascending, held);
+            read = new ReadGroups(groups(), Collections.emptyIterator(), ascending, held);
         } else if (read == null) {
             writeDown();
             Iterator<HeldGroups> merged = runs.merged(ascending);
@@ -296,7 +323,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 values.add(in.readText());
             }
             GroupKey key = GroupKey.of(measurement, what.tags(), values);
-            totals.groups.states().read(totals.groups.numbers().of(key), in);
+            totals.groups().states().read(totals.groups().numbers().of(key), in);
         }
         in.end();
         return totals;

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The shards that a statement has opened: each source's once, all closed together. */
 public final class OpenShards implements AutoCloseable {
@@ -23,6 +25,8 @@ public final class OpenShards implements AutoCloseable {
 
     /** Of the shards that were not asked for theirs. */
     private final Map<ShardSource, Map<String, Set<FieldType>>> fieldsBefore = new HashMap<>();
+
+    private final Map<ShardSource, SortedSet<String>> tagsBefore = new HashMap<>();
 
     /**
      * @param minTime ns, included
@@ -71,6 +75,16 @@ public final class OpenShards implements AutoCloseable {
     }
 
     /**
+     * Asks for the names in several shards, which each node merges.
+     *
+     * @param each takes parts of the union; they may overlap
+     */
+    public <A> void askMerged(
+            List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+        ask(shards, new Question.Merged<>(question), (shard, part) -> each.accept(part));
+    }
+
+    /**
      * The fields that shards have of a measurement.
      *
      * @param before whether those will do that a shard had when it was asked last
@@ -96,9 +110,36 @@ public final class OpenShards implements AutoCloseable {
         ask(asked, new Question.Fields(measurement), each);
     }
 
+    /** As {@link #fields}, with the tags. */
+    public void columns(
+            List<ShardSource> shards,
+            String measurement,
+            boolean before,
+            Consumer<Question.MeasurementColumns> each) {
+        List<ShardSource> asked = new ArrayList<>();
+        boolean unasked = before && shards.stream().anyMatch(catalog::isElsewhere);
+        for (ShardSource shard : shards) {
+            Optional<Question.MeasurementColumns> known =
+                    unasked ? catalog.columnsBefore(shard, measurement) : Optional.empty();
+            if (known.isPresent()) {
+                fieldsBefore.put(shard, known.get().fields());
+                tagsBefore.put(shard, known.get().tags());
+                each.accept(known.get());
+            } else {
+                asked.add(shard);
+            }
+        }
+        ask(asked, new Question.Columns(measurement), (shard, columns) -> each.accept(columns));
+    }
+
     /** As {@link ShardCatalog#isElsewhere}. */
     public boolean isElsewhere(ShardSource shard) {
         return catalog.isElsewhere(shard);
+    }
+
+    /** As {@link ShardCatalog#areOnOneNode}. */
+    public boolean areOnOneNode(List<ShardSource> shards) {
+        return catalog.areOnOneNode(shards);
     }
 
     /** Whether some fields are of a while ago. */
@@ -113,6 +154,17 @@ public final class OpenShards implements AutoCloseable {
      */
     public boolean isAsPlanned(ShardSource shard, Map<String, Set<FieldType>> now) {
         return fieldsBefore.getOrDefault(shard, now).equals(now);
+    }
+
+    /** Whether some tags are of a while ago. */
+    public boolean hasTagsBefore() {
+        return !tagsBefore.isEmpty();
+    }
+
+    /** Whether a shard still has the fields and tags that the statement was planned with. */
+    public boolean isAsPlanned(ShardSource shard, Question.MeasurementColumns now) {
+        return isAsPlanned(shard, now.fields())
+                && tagsBefore.getOrDefault(shard, now.tags()).equals(now.tags());
     }
 
     @Override

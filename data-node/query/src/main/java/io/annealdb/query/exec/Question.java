@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
@@ -15,7 +16,6 @@ import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,11 +61,52 @@ public sealed interface Question<A> {
         return this;
     }
 
-    /** Measurements with a series that matches. */
-    record Measurements(SeriesPredicate where) implements Question<SortedSet<String>> {
+    /** About names; of several shards the answer is the union of theirs. */
+    sealed interface Names<A> extends Question<A> {
+        A answer(NameSource names);
+
         @Override
-        public SortedSet<String> answer(ShardContent copy, Means means) {
-            return copy.measurements(where);
+        default A answer(ShardContent copy, Means means) {
+            return answer(copy);
+        }
+
+        @Override
+        default Names<A> within(long bytesMax) {
+            return this;
+        }
+
+        /** The same of so many shards together: their pages add up. */
+        default Names<A> ofShards(int shards) {
+            return this;
+        }
+    }
+
+    /**
+     * For one who wants only the union. A node may give the union of its shards as the answer of
+     * one of them, and an empty answer or none for the others.
+     */
+    record Merged<A>(Names<A> names) implements Question<A> {
+        @Override
+        public A answer(ShardContent copy, Means means) {
+            return names.answer(copy);
+        }
+
+        @Override
+        public A ofNothing() {
+            return names.ofNothing();
+        }
+
+        @Override
+        public Merged<A> within(long bytesMax) {
+            return new Merged<>(names.within(bytesMax));
+        }
+    }
+
+    /** Measurements with a series that matches. */
+    record Measurements(SeriesPredicate where) implements Names<SortedSet<String>> {
+        @Override
+        public SortedSet<String> answer(NameSource names) {
+            return names.measurements(where);
         }
 
         @Override
@@ -75,11 +116,10 @@ public sealed interface Question<A> {
     }
 
     /** By measurement: the tags of series that match. */
-    record TagKeys(SeriesPredicate where)
-            implements Question<SortedMap<String, SortedSet<String>>> {
+    record TagKeys(SeriesPredicate where) implements Names<SortedMap<String, SortedSet<String>>> {
         @Override
-        public SortedMap<String, SortedSet<String>> answer(ShardContent copy, Means means) {
-            return copy.tagKeys(where);
+        public SortedMap<String, SortedSet<String>> answer(NameSource names) {
+            return names.tagKeys(where);
         }
 
         @Override
@@ -94,10 +134,10 @@ public sealed interface Question<A> {
      * @param keys the tags asked for
      */
     record TagValues(SeriesPredicate where, Set<String> keys, Page.Wanted<TagValue> wanted)
-            implements Question<Page<TagValue>> {
+            implements Names<Page<TagValue>> {
         @Override
-        public Page<TagValue> answer(ShardContent copy, Means means) {
-            return copy.tagValues(where, keys, wanted);
+        public Page<TagValue> answer(NameSource names) {
+            return names.tagValues(where, keys, wanted);
         }
 
         @Override
@@ -109,14 +149,19 @@ public sealed interface Question<A> {
         public TagValues within(long bytesMax) {
             return new TagValues(where, keys, wanted.within(bytesMax));
         }
+
+        @Override
+        public TagValues ofShards(int shards) {
+            return new TagValues(where, keys, wanted.times(shards));
+        }
     }
 
     /** Series that match. */
     record Series(SeriesPredicate where, Page.Wanted<SeriesKey> wanted)
-            implements Question<Page<SeriesKey>> {
+            implements Names<Page<SeriesKey>> {
         @Override
-        public Page<SeriesKey> answer(ShardContent copy, Means means) {
-            return copy.series(where, wanted);
+        public Page<SeriesKey> answer(NameSource names) {
+            return names.series(where, wanted);
         }
 
         @Override
@@ -128,17 +173,22 @@ public sealed interface Question<A> {
         public Series within(long bytesMax) {
             return new Series(where, wanted.within(bytesMax));
         }
+
+        @Override
+        public Series ofShards(int shards) {
+            return new Series(where, wanted.times(shards));
+        }
     }
 
     /**
      * How many series match.
      *
-     * @param alone whether those of no other shard are counted with them
+     * @param alone whether no other answer is counted with this one
      */
-    record SeriesCount(SeriesPredicate where, boolean alone) implements Question<SeriesSketch> {
+    record SeriesCount(SeriesPredicate where, boolean alone) implements Names<SeriesSketch> {
         @Override
-        public SeriesSketch answer(ShardContent copy, Means means) {
-            return copy.count(where, alone);
+        public SeriesSketch answer(NameSource names) {
+            return names.count(where, alone);
         }
 
         @Override
@@ -171,7 +221,7 @@ public sealed interface Question<A> {
 
         @Override
         public MeasurementColumns ofNothing() {
-            return new MeasurementColumns(Map.of(), Collections.emptySortedSet());
+            return MeasurementColumns.of(Map.of());
         }
     }
 
@@ -179,6 +229,11 @@ public sealed interface Question<A> {
      * @param fields each with all its types
      */
     record MeasurementColumns(Map<String, Set<FieldType>> fields, SortedSet<String> tags) {
+        /** Without tags. */
+        public static MeasurementColumns of(Map<String, Set<FieldType>> fields) {
+            return new MeasurementColumns(fields, Collections.emptySortedSet());
+        }
+
         /**
          * @param tags by measurement: of this one alone
          */
@@ -192,11 +247,10 @@ public sealed interface Question<A> {
 
     /** By measurement: the fields of those that have a series which matches. */
     record FieldsByMeasurement(SeriesPredicate where)
-            implements Question<SortedMap<String, Map<String, Set<FieldType>>>> {
+            implements Names<SortedMap<String, Map<String, Set<FieldType>>>> {
         @Override
-        public SortedMap<String, Map<String, Set<FieldType>>> answer(
-                ShardContent copy, Means means) {
-            return of(copy.measurements(where), copy::fields);
+        public SortedMap<String, Map<String, Set<FieldType>>> answer(NameSource names) {
+            return names.fieldsByMeasurement(where);
         }
 
         /**
@@ -284,39 +338,9 @@ public sealed interface Question<A> {
 
     /** The rows of a scan, if they are few; they need no stream then. */
     record FewRows(ShardContent.Scan scan) implements Question<Optional<List<SeriesColumns>>> {
-        private static final int SERIES_MAX = 256;
-        private static final int BLOCKS_MAX = 32;
-        private static final int CACHED_ROWS_MAX = 10_000;
-        private static final int VALUES_MAX = 50_000;
-
         @Override
         public Optional<List<SeriesColumns>> answer(ShardContent copy, Means means) {
-            boolean few =
-                    copy.hasAtMost(scan.series(), SERIES_MAX)
-                            && (scan.rowsMax() == 1 || isLittle(copy));
-            return few ? rows(copy) : Optional.empty();
-        }
-
-        private boolean isLittle(ShardContent copy) {
-            ScanCost cost = copy.cost(scan.series(), scan.minTime(), scan.maxTime());
-            return cost.blocks() <= BLOCKS_MAX && cost.cachedRows() <= CACHED_ROWS_MAX;
-        }
-
-        private Optional<List<SeriesColumns>> rows(ShardContent copy) {
-            List<SeriesColumns> rows = new ArrayList<>();
-            long values = 0;
-            for (ShardContent.Part part : copy.parts(scan, 1)) {
-                Iterator<SeriesColumns> runs = part.rows();
-                while (runs.hasNext()) {
-                    SeriesColumns run = runs.next();
-                    values += (long) run.size() * run.columns().length;
-                    if (values > VALUES_MAX) {
-                        return Optional.empty();
-                    }
-                    rows.add(run);
-                }
-            }
-            return Optional.of(rows);
+            return ShortReads.rows(copy, scan, new Allowance());
         }
 
         @Override
@@ -331,29 +355,17 @@ public sealed interface Question<A> {
      *
      * @param measurement "" if no fields are wanted
      */
-    record Planned(String measurement, Totals totals) implements Question<PlannedTotals> {
-        private static final int SERIES_MAX = 256;
-        private static final int BLOCKS_MAX = 128;
-        private static final int CACHED_ROWS_MAX = 100_000;
+    record Planned(String measurement, Totals totals, Allowance allowance)
+            implements Question<PlannedTotals> {
+        public Planned(String measurement, Totals totals) {
+            this(measurement, totals, new Allowance());
+        }
 
         @Override
         public PlannedTotals answer(ShardContent copy, Means means) {
-            Means alone = new Means(work -> {}, 1, means.holding);
             return new PlannedTotals(
                     measurement.isEmpty() ? Map.of() : copy.fields(measurement),
-                    copy.hasAtMost(totals.series, SERIES_MAX)
-                            ? little(copy, alone)
-                            : Optional.empty());
-        }
-
-        private Optional<GroupTotals> little(ShardContent copy, Means alone) {
-            ScanCost cost =
-                    copy.cost(totals.series, totals.what.firstTime(), totals.what.lastTime());
-            if (cost.blocks() > BLOCKS_MAX || cost.cachedRows() > CACHED_ROWS_MAX) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    cost.series() == 0 ? totals.ofNothing() : totals.answer(copy, alone));
+                    ShortReads.totals(copy, totals, allowance, means.holding));
         }
 
         @Override
@@ -367,4 +379,37 @@ public sealed interface Question<A> {
      * @param totals empty if they have to be asked for alone
      */
     record PlannedTotals(Map<String, Set<FieldType>> fields, Optional<GroupTotals> totals) {}
+
+    /**
+     * As {@link Planned}, for the rows of a scan.
+     *
+     * @param measurement whose fields are wanted; "" for none
+     * @param tags whether its tags are wanted too
+     */
+    record PlannedScan(
+            String measurement, boolean tags, ShardContent.Scan scan, Allowance allowance)
+            implements Question<PlannedRows> {
+        public PlannedScan(String measurement, boolean tags, ShardContent.Scan scan) {
+            this(measurement, tags, scan, new Allowance());
+        }
+
+        @Override
+        public PlannedRows answer(ShardContent copy, Means means) {
+            return new PlannedRows(
+                    tags
+                            ? new Columns(measurement).answer(copy, means)
+                            : MeasurementColumns.of(copy.fields(measurement)),
+                    ShortReads.rows(copy, scan, allowance));
+        }
+
+        @Override
+        public PlannedRows ofNothing() {
+            return new PlannedRows(MeasurementColumns.of(Map.of()), Optional.of(List.of()));
+        }
+    }
+
+    /**
+     * @param rows empty if they need a scan of their own
+     */
+    record PlannedRows(MeasurementColumns columns, Optional<List<SeriesColumns>> rows) {}
 }

@@ -41,6 +41,17 @@ public interface ShardCatalog {
         return Optional.empty();
     }
 
+    /** As {@link #fieldsBefore}, with the tags. */
+    default Optional<Question.MeasurementColumns> columnsBefore(
+            ShardSource shard, String measurement) {
+        return Optional.empty();
+    }
+
+    /** Whether one node is likely to answer for all of these shards together. */
+    default boolean areOnOneNode(List<ShardSource> shards) {
+        return shards.size() < 2;
+    }
+
     /** Whether a shard is read on another node, so that each question takes a while. */
     default boolean isElsewhere(ShardSource shard) {
         return false;

@@ -9,7 +9,6 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -54,29 +53,13 @@ public record FoundMeasurement(
         Set<String> hidden = new HashSet<>();
         for (Map<String, Set<FieldType>> ofShard : held) {
             addMixed(ofShard, hidden);
-            types = ofShard.equals(types) ? types : union(types, ofShard);
+            types = FieldType.union(types, ofShard);
         }
         Map<String, FieldType> fields = new HashMap<>();
         types.forEach((field, all) -> fields.put(field, first(all)));
         Set<String> mixed = new HashSet<>();
         addMixed(types, mixed);
         return new FoundMeasurement(name, List.copyOf(shards), fields, mixed, hidden, null);
-    }
-
-    private static Map<String, Set<FieldType>> union(
-            Map<String, Set<FieldType>> some, Map<String, Set<FieldType>> others) {
-        Map<String, Set<FieldType>> all = new HashMap<>(some);
-        others.forEach(
-                (field, types) ->
-                        all.merge(
-                                field,
-                                types,
-                                (a, b) -> {
-                                    Set<FieldType> both = EnumSet.copyOf(a);
-                                    both.addAll(b);
-                                    return both;
-                                }));
-        return all;
     }
 
     private static FieldType first(Set<FieldType> types) {
@@ -113,6 +96,11 @@ public record FoundMeasurement(
         return new FoundMeasurement(name, sources, others, mixedFields, Set.of(), null);
     }
 
+    /** The same, read from other sources. */
+    FoundMeasurement withSources(List<SeriesSource> others) {
+        return new FoundMeasurement(name, others, fields, mixedFields, hiddenFields, subqueryTags);
+    }
+
     /** Whether all values can be read as the first type. */
     private static boolean allCanBe(String field, Set<FieldType> types) {
         return types.stream().allMatch(new ColumnReader.Wanted(field, first(types))::canBe);
@@ -147,10 +135,10 @@ public record FoundMeasurement(
         }
         stored.forEach(
                 (shards, series) ->
-                        open.ask(
+                        open.askMerged(
                                 shards.stream().map(ShardSource.class::cast).toList(),
                                 new Question.TagKeys(new SeriesPredicate.Any(series)),
-                                (shard, keys) -> keys.values().forEach(tags::addAll)));
+                                keys -> keys.values().forEach(tags::addAll)));
         return tags;
     }
 }

@@ -9,10 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** Runs that are held at once, and the memory that they take. For one thread. */
-public final class GatheredRuns {
-    /** What an array or a small object takes beside its values. */
-    private static final int OBJECT_BYTES = 24;
-
+final class GatheredRuns {
     /**
      * What a run takes while it is merged, beside itself: mostly it is the only one of a series.
      */
@@ -35,7 +32,7 @@ public final class GatheredRuns {
 
     void add(SeriesColumns run) {
         runs.add(run);
-        bytes += MERGED_BYTES + heapBytes(run);
+        bytes += MERGED_BYTES + run.heapBytes();
     }
 
     /** Puts others in the place of those from an index on. */
@@ -45,24 +42,7 @@ public final class GatheredRuns {
         behind.clear();
         bytes = 0;
         runs.addAll(others);
-        runs.forEach(run -> bytes += MERGED_BYTES + heapBytes(run));
-    }
-
-    /** What a run takes, about. */
-    public static long heapBytes(SeriesColumns run) {
-        long bytes = run.series().heapBytes() + 3 * OBJECT_BYTES + 8L * run.size();
-        for (SeriesColumns.Column column : run.columns()) {
-            if (column.type() != null) {
-                bytes += 2 * OBJECT_BYTES + 8L * run.size();
-                bytes += column.present() == null ? 0 : run.size();
-                if (column.texts() != null) {
-                    for (byte[] text : column.texts()) {
-                        bytes += text == null ? 0 : OBJECT_BYTES + text.length;
-                    }
-                }
-            }
-        }
-        return bytes;
+        runs.forEach(run -> bytes += MERGED_BYTES + run.heapBytes());
     }
 
     /** Notifies of what they take, however much it is. */

@@ -114,6 +114,16 @@ public final class MeasurementRead {
         return all;
     }
 
+    /** The same rows, out of other sources. */
+    MeasurementRead from(List<SeriesSource> sources) {
+        MeasurementRead other = new MeasurementRead(this, found.withSources(sources), names);
+        other.wanted = wanted;
+        other.conditionPlaces.putAll(conditionPlaces);
+        other.reader = reader;
+        other.everyRow = everyRow;
+        return other;
+    }
+
     public String measurement() {
         return found.name();
     }
@@ -297,29 +307,30 @@ public final class MeasurementRead {
             long maxTime,
             long rowsMax,
             QueryContext context) {
-        long first = Math.max(minTime, select.minTime(select.lookback()));
-        long last = Math.min(maxTime, select.maxTime(select.lookback()));
-        if (first > last) {
+        ShardContent.Scan scan = scanOf(series, minTime, maxTime, rowsMax);
+        if (scan.minTime() > scan.maxTime()) {
             return Collections.emptyIterator();
         }
-        Iterator<SeriesColumns> raw =
-                source.apply(
-                        new ShardContent.Scan(
-                                series,
-                                reader.scanned(),
-                                first,
-                                last,
-                                select.ascending(),
-                                limitable() ? rowsMax : Long.MAX_VALUE,
-                                ranges));
         return new PickedRuns(
-                raw,
+                source.apply(scan),
                 scanned -> {
                     context.checkCancelled();
                     budget.points(scanned.size());
                     SeriesColumns counted = counted(reader.read(scanned));
                     return counted.size() == 0 ? null : counted;
                 });
+    }
+
+    /** What {@link #scan} asks a source for. */
+    ShardContent.Scan scanOf(SeriesPredicate series, long minTime, long maxTime, long rowsMax) {
+        return new ShardContent.Scan(
+                series,
+                reader.scanned(),
+                Math.max(minTime, select.minTime(select.lookback())),
+                Math.min(maxTime, select.maxTime(select.lookback())),
+                select.ascending(),
+                limitable() ? rowsMax : Long.MAX_VALUE,
+                ranges);
     }
 
     private SeriesColumns counted(SeriesColumns run) {

@@ -181,9 +181,12 @@ public final class SeriesGroups {
     /** Of all shards at once, so that none is waited for alone where series are few. */
     private Map<ShardSource, Page<SeriesKey>> firstPages(MeasurementRead read, OpenShards shards) {
         Map<ShardSource, Page<SeriesKey>> pages = new HashMap<>();
-        if (read.sources().size() > 1 && !read.ofSubquery()) {
-            List<ShardSource> stored =
-                    read.sources().stream().map(ShardSource.class::cast).toList();
+        List<ShardSource> stored =
+                read.sources().stream()
+                        .filter(ShardSource.class::isInstance)
+                        .map(ShardSource.class::cast)
+                        .toList();
+        if (stored.size() > 1) {
             long share = Math.max(1, pageBytes() / stored.size());
             shards.ask(
                     stored,

@@ -7,6 +7,8 @@
  *        ▼
  *   {@link MeasurementRead}: cast, {@link RowCondition}
  *        ▼
+ *   {@link RowFetch}: shards with few rows send them at once, one exchange a node
+ *        ▼
  *   {@link SeriesGroups}: which series make a group
  *        ▼                                      ▼
  *   {@link MergedSeries}, a group's series by time      {@link GroupHeads}, many groups that have few rows

@@ -4,7 +4,6 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
-import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
@@ -17,6 +16,7 @@ import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.SeriesGroups;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,7 +73,7 @@ final class CallSelect extends SelectRun {
         boolean storedValues = bound.calls().stream().anyMatch(CallSelect::readsStored);
         boolean limited = seriesMax > 0 || select.seriesLimit() > 0 || select.seriesOffset() > 0;
         if (storedValues && !limited) {
-            stored = GroupValues.together(bound, reads, groupsAscend(), context);
+            stored = GroupValues.together(bound, reads, groupsAscend(), shards, context);
             if (stored != null) {
                 return stored.keys();
             }
@@ -163,11 +163,8 @@ final class CallSelect extends SelectRun {
         return within || bound.select().ascending();
     }
 
-    /**
-     * Begins, unless shards are asked for more than what rows come to.
-     *
-     * @return whether all shards have the fields that the statement was planned with
-     */
+    /** Begins, unless shards are asked for more than what rows come to. */
+    @Override
     boolean isAsPlanned() {
         if (reads.size() != 1
                 || !reads.get(0).hasAny()
@@ -240,13 +237,17 @@ final class CallSelect extends SelectRun {
     private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
         for (MeasurementRead read :
                 MeasurementRead.together(reads.stream().filter(MeasurementRead::hasAny).toList())) {
-            List<SeriesSource> sources = ShardTotals.firstThenLast(read.sources());
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());
-                asked.merge(sources, new Question.Totals(series, what), out);
+                asked.merge(
+                        ShardTotals.firstThenLast(read.sources()),
+                        new Question.Totals(series, what),
+                        out);
             } else {
-                read.scans(sources, Long.MAX_VALUE, context)
+                MeasurementRead fetched =
+                        new RowFetch(shards, context).of(List.of(read), Long.MAX_VALUE).get(0);
+                fetched.scans(ShardTotals.firstThenLast(fetched.sources()), Long.MAX_VALUE, context)
                         .forEachRemaining(rows -> rows.forEachRemaining(out::add));
             }
         }

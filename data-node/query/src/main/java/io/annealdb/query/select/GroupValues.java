@@ -5,6 +5,7 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
@@ -12,6 +13,7 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
@@ -49,13 +51,14 @@ final class GroupValues {
             BoundSelect bound,
             List<MeasurementRead> reads,
             boolean groupsAscend,
+            OpenShards shards,
             QueryContext context) {
         Set<ColumnRef> columns = new HashSet<>();
         bound.calls().forEach(call -> gather(call, columns));
         boolean possible =
                 columns.size() == 1
                         && bound.aggregates().isEmpty()
-                        && !bound.dimensions().isEmpty()
+                        && !isOneStream(bound, reads)
                         && groupsAscend == bound.select().ascending()
                         && reads.stream().allMatch(MeasurementRead::rereadable);
         if (!possible) {
@@ -70,7 +73,8 @@ final class GroupValues {
                         .toList();
         GroupHeads heads =
                 new GroupHeads(
-                        MeasurementRead.together(some),
+                        new RowFetch(shards, context)
+                                .of(MeasurementRead.together(some), Long.MAX_VALUE),
                         bound,
                         null,
                         null,
@@ -79,6 +83,12 @@ final class GroupValues {
                         Long.MAX_VALUE,
                         context);
         return heads.read() ? new GroupValues(bound, null, heads) : null;
+    }
+
+    /** Whether there is one group, in one source at most: it gains nothing from being held. */
+    private static boolean isOneStream(BoundSelect bound, List<MeasurementRead> reads) {
+        return bound.dimensions().isEmpty()
+                && reads.stream().mapToInt(read -> read.sources().size()).sum() <= 1;
     }
 
     private static void gather(CallInput input, Set<ColumnRef> columns) {

@@ -52,6 +52,14 @@ abstract class SelectRun implements QueryResult {
         }
     }
 
+    /**
+     * Has shards say, with what is read of them, whether they have the columns that the statement
+     * was planned with.
+     *
+     * @return false if one has others, or if that cannot be found out this way
+     */
+    abstract boolean isAsPlanned();
+
     /** Reads what must be known before the first row; the groups in the order of the answer. */
     protected abstract Iterator<GroupKey> begin();
 

@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,14 +69,13 @@ public final class SelectStart {
     }
 
     /**
-     * Plans an aggregate of one measurement with the fields that shards had a while ago: they say
-     * with what their rows come to whether these have changed. So each is asked once.
+     * Plans a statement of one measurement with the columns that shards had a while ago: they say
+     * with their rows or totals whether these have changed. So each is asked once.
      */
     private Optional<QueryResult> withFieldsBefore(
             SelectStatement statement, CompiledSelect select) {
         boolean possible =
-                select.aggregates()
-                        && statement.into() == null
+                statement.into() == null
                         && statement.sources().size() == 1
                         && statement.sources().get(0) instanceof Source.Measurement measurement
                         && measurement.name() != null;
@@ -94,7 +94,7 @@ public final class SelectStart {
         QueryResult run = plan.run(context, this::release);
         boolean asPlanned =
                 !plan.shards().hasFieldsBefore()
-                        || run instanceof CallSelect call && call.isAsPlanned();
+                        || run instanceof SelectRun one && one.isAsPlanned();
         if (asPlanned) {
             return Optional.of(run);
         }
@@ -132,7 +132,9 @@ public final class SelectStart {
      * @param within whether it is a subquery
      */
     private SelectPlan plan(SelectStatement statement, CompiledSelect select, boolean within) {
-        SortedSet<String> tags = !before && namesAll(statement, select) ? new TreeSet<>() : null;
+        // Totals do not say whether tags have changed.
+        boolean withTags = !(before && select.aggregates()) && namesAll(statement, select);
+        SortedSet<String> tags = withTags ? new TreeSet<>() : null;
         List<FoundMeasurement> found = new ArrayList<>();
         List<SubquerySource> subqueries = new ArrayList<>();
         OpenShards shards = open(select);
@@ -220,10 +222,11 @@ public final class SelectStart {
             SortedSet<String> tags) {
         SortedMap<String, List<Map<String, Set<FieldType>>>> held = new TreeMap<>();
         if (tags != null) {
-            open.ask(
+            open.columns(
                     shards,
-                    new Question.Columns(source.name()),
-                    (shard, columns) -> {
+                    source.name(),
+                    before,
+                    columns -> {
                         add(source.name(), columns.fields(), held);
                         tags.addAll(columns.tags());
                     });
@@ -236,14 +239,26 @@ public final class SelectStart {
         } else {
             SeriesPredicate matching =
                     new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
-            open.ask(
-                    shards,
-                    new Question.FieldsByMeasurement(matching),
-                    (shard, some) -> some.forEach((name, fields) -> add(name, fields, held)));
+            Question.FieldsByMeasurement question = new Question.FieldsByMeasurement(matching);
+            Consumer<Map<String, Map<String, Set<FieldType>>>> each =
+                    some -> some.forEach((name, fields) -> add(name, fields, held));
+            open.askMerged(shards, question, each::accept);
+            // Several types of a field are read differently in one shard than in several.
+            if (shards.size() > 1
+                    && held.values().stream().anyMatch(SelectStart::hasSeveralTypes)) {
+                held.clear();
+                open.ask(shards, question, (shard, some) -> each.accept(some));
+            }
         }
         List<FoundMeasurement> out = new ArrayList<>();
         held.forEach((name, fields) -> out.add(FoundMeasurement.stored(name, shards, fields)));
         return out;
+    }
+
+    private static boolean hasSeveralTypes(List<Map<String, Set<FieldType>>> held) {
+        return held.stream()
+                .flatMap(fields -> fields.values().stream())
+                .anyMatch(types -> types.size() > 1);
     }
 
     private static void add(

@@ -25,8 +25,11 @@ final class ShardTotals {
      */
     private static final int TAGGED_AT_ONCE = 4;
 
-    /** So many where little is to be read. */
-    private static final int LITTLE_AT_ONCE = 32;
+    /** So many where they do not. */
+    private static final int UNTAGGED_AT_ONCE = 32;
+
+    /** So many where little is to be read; an {@link Allowance} bounds what each node sends. */
+    private static final int LITTLE_AT_ONCE = 4_096;
 
     private final OpenShards shards;
 
@@ -81,7 +84,7 @@ final class ShardTotals {
                 askForLittle(several, question, totals);
             }
             for (List<ShardSource> some :
-                    Lists.partition(several, tagged ? TAGGED_AT_ONCE : LITTLE_AT_ONCE)) {
+                    Lists.partition(several, tagged ? TAGGED_AT_ONCE : UNTAGGED_AT_ONCE)) {
                 List<ShardSource> left =
                         some.stream().filter(shard -> !totals.containsKey(shard)).toList();
                 shards.ask(left, question, totals::put);

@@ -17,6 +17,7 @@ import io.annealdb.query.plan.RowExpr;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
@@ -36,6 +37,7 @@ final class StoredSelect extends SelectRun {
     private final StoredColumns plain; // where nothing is computed; else null
     private final RowOrder order;
     private final FieldType[] fieldTypes;
+    private List<MeasurementRead> fetched; // by isAsPlanned; else null
     private SeriesGroups members; // where groups are read one by one; else null
     private GroupHeads heads; // where few rows of each group are needed; else null
 
@@ -67,11 +69,36 @@ final class StoredSelect extends SelectRun {
     }
 
     @Override
+    boolean isAsPlanned() {
+        if (reads.size() != 1 || isListed()) {
+            return false;
+        }
+        fetched =
+                new RowFetch(shards, context)
+                        .ifAsPlanned(reads.get(0), RawRows.lookedAt(bound.select()))
+                        .map(List::of)
+                        .orElse(null);
+        return fetched != null;
+    }
+
+    /** Whether series count that have no rows to show. */
+    private boolean isListed() {
+        return context.limits().maxSelectSeries() > 0
+                || bound.select().seriesLimit() > 0
+                || bound.select().seriesOffset() > 0;
+    }
+
+    @Override
     protected Iterator<GroupKey> begin() {
         CompiledSelect select = bound.select();
-        List<MeasurementRead> together = MeasurementRead.together(reads);
-        long seriesMax = context.limits().maxSelectSeries();
-        boolean listed = seriesMax > 0 || select.seriesLimit() > 0 || select.seriesOffset() > 0;
+        boolean listed = isListed();
+        List<MeasurementRead> together = fetched;
+        if (together == null) {
+            together = MeasurementRead.together(reads);
+            if (!listed) {
+                together = new RowFetch(shards, context).of(together, RawRows.lookedAt(select));
+            }
+        }
         if (listed) {
             members = new SeriesGroups(together, bound, shards, context);
         }
@@ -106,7 +133,7 @@ final class StoredSelect extends SelectRun {
      */
     private boolean readTogether(long rowsMax) {
         return rowsMax == Long.MAX_VALUE
-                ? !bound.dimensions().isEmpty()
+                ? (!bound.dimensions().isEmpty() || reads.size() > 1)
                         && reads.stream().allMatch(MeasurementRead::rereadable)
                 : reads.stream().allMatch(read -> read.everyRowCounts() && read.limitable());
     }

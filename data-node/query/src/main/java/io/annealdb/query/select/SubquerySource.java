@@ -9,7 +9,6 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.rows.FoundMeasurement;
-import io.annealdb.query.rows.GatheredRuns;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.PickedRuns;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +100,7 @@ final class SubquerySource implements SeriesSource {
                     .forEachRemaining(
                             run -> {
                                 kept.add(run);
-                                context.hold(GatheredRuns.heapBytes(run));
+                                context.hold(run.heapBytes());
                             });
         }
         return kept.stream()

@@ -51,7 +51,7 @@ record NamesInTime(long minTime, long maxTime) {
     private <T extends Page.Name<T>> List<PagedNames.Source<T>> sources(
             OpenShards open,
             List<ShardSource> shards,
-            Function<Page.Wanted<T>, Question<Page<T>>> within,
+            Function<Page.Wanted<T>, Question.Names<Page<T>>> within,
             Function<ShardSource, PagedNames.Source<T>> partly) {
         Map<Boolean, List<ShardSource>> inRange = inRange(shards);
         List<PagedNames.Source<T>> all = new ArrayList<>();
@@ -72,10 +72,10 @@ record NamesInTime(long minTime, long maxTime) {
             OpenShards open,
             List<ShardSource> shards,
             Page.Wanted<T> wanted,
-            Function<Page.Wanted<T>, Question<Page<T>>> question) {
+            Function<Page.Wanted<T>, Question.Names<Page<T>>> question) {
         long share = Math.max(PART_BYTES_MIN, wanted.bytesMax() / shards.size());
         Page.Builder<T> merged = new Page.Builder<>(wanted);
-        open.ask(shards, question.apply(wanted.within(share)), (shard, part) -> merged.add(part));
+        open.askMerged(shards, question.apply(wanted.within(share)), merged::add);
         return merged.build();
     }
 
@@ -88,7 +88,7 @@ record NamesInTime(long minTime, long maxTime) {
             SeriesPredicate where,
             Consumer<SortedMap<String, SortedSet<String>>> each) {
         Map<Boolean, List<ShardSource>> within = inRange(shards);
-        open.ask(within.get(true), new Question.TagKeys(where), (shard, tags) -> each.accept(tags));
+        open.askMerged(within.get(true), new Question.TagKeys(where), each);
         within.get(false).forEach(shard -> each.accept(tagKeys(shard, where)));
     }
 

@@ -28,7 +28,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -98,11 +97,11 @@ final class SchemaReader implements AutoCloseable {
     private SortedSet<String> withSeries(List<Place> places, SeriesPredicate series) {
         SortedSet<String> names = new TreeSet<>();
         for (Place place : places) {
-            open.ask(
+            open.askMerged(
                     place.shards,
                     new Question.Measurements(
                             new SeriesPredicate.All(List.of(place.measurement, series))),
-                    (shard, some) -> addAll(some, names));
+                    some -> addAll(some, names));
         }
         return names;
     }
@@ -135,10 +134,10 @@ final class SchemaReader implements AutoCloseable {
     SortedSet<String> everyTag(List<Source.Measurement> sources) {
         SortedSet<String> tags = new TreeSet<>();
         for (Place place : places(sources)) {
-            open.ask(
+            open.askMerged(
                     place.shards,
                     new Question.TagKeys(place.measurement),
-                    (shard, keys) -> keys.values().forEach(tags::addAll));
+                    keys -> keys.values().forEach(tags::addAll));
         }
         return tags;
     }
@@ -150,10 +149,10 @@ final class SchemaReader implements AutoCloseable {
                 sources,
                 UnaryOperator.identity(),
                 (shards, predicate) ->
-                        open.ask(
+                        open.askMerged(
                                 shards,
                                 new Question.Measurements(predicate),
-                                (shard, some) -> addAll(some, names)));
+                                some -> addAll(some, names)));
         return names;
     }
 
@@ -178,17 +177,28 @@ final class SchemaReader implements AutoCloseable {
 
     /** About how many series match. */
     long seriesCount(List<Source.Measurement> sources) {
-        int shards = places(sources).stream().mapToInt(place -> place.shards.size()).sum();
+        List<Place> places = places(sources);
+        if (places.size() == 1 && open.areOnOneNode(places.get(0).shards)) {
+            List<Long> counts = new ArrayList<>();
+            count(sources, true, part -> counts.add(part.exact()));
+            counts.removeIf(count -> count == 0);
+            // After a failover several nodes may have counted, and their series may be the same.
+            if (counts.size() <= 1) {
+                return counts.isEmpty() ? 0 : counts.get(0);
+            }
+        }
         SeriesSketch all = new SeriesSketch();
+        count(sources, false, all::merge);
+        return all.estimate();
+    }
+
+    private void count(
+            List<Source.Measurement> sources, boolean alone, Consumer<SeriesSketch> each) {
         forEachPlace(
                 sources,
                 UnaryOperator.identity(),
-                (some, predicate) ->
-                        open.ask(
-                                some,
-                                new Question.SeriesCount(predicate, shards == 1),
-                                (shard, count) -> all.merge(count)));
-        return all.estimate();
+                (shards, predicate) ->
+                        open.askMerged(shards, new Question.SeriesCount(predicate, alone), each));
     }
 
     /** By measurement: the tags of series that match. */
@@ -207,24 +217,31 @@ final class SchemaReader implements AutoCloseable {
     /** The values that series which match have. */
     PagedNames<TagValue> tagValues(
             List<Source.Measurement> sources,
-            Predicate<String> keys,
+            KeyFilter keys,
             UnaryOperator<SeriesPredicate> change) {
         List<PagedNames.Source<TagValue>> all = new ArrayList<>();
         forEachPlace(
                 sources,
                 change,
                 (shards, predicate) -> {
-                    Set<String> wanted = new TreeSet<>();
-                    open.ask(
-                            shards,
-                            new Question.TagKeys(predicate),
-                            (shard, tags) -> tags.values().forEach(wanted::addAll));
-                    wanted.removeIf(keys.negate());
+                    Set<String> wanted =
+                            keys.named().orElseGet(() -> picked(keys, shards, predicate));
                     if (!wanted.isEmpty()) {
                         all.addAll(names.tagValues(open, shards, predicate, wanted, context::hold));
                     }
                 });
         return new PagedNames<>(all, context);
+    }
+
+    /** Of the tags that matching series have, those that a filter picks. */
+    private Set<String> picked(KeyFilter keys, List<ShardSource> shards, SeriesPredicate series) {
+        Set<String> picked = new TreeSet<>();
+        open.askMerged(
+                shards,
+                new Question.TagKeys(series),
+                tags -> tags.values().forEach(picked::addAll));
+        picked.removeIf(keys.negate());
+        return picked;
     }
 
     private void forEachPlace(
@@ -295,11 +312,10 @@ final class SchemaReader implements AutoCloseable {
                 sources,
                 UnaryOperator.identity(),
                 (shards, predicate) ->
-                        open.ask(
+                        open.askMerged(
                                 shards,
                                 new Question.FieldsByMeasurement(predicate),
-                                (shard, some) ->
-                                        some.forEach((name, fields) -> add(name, fields, out))));
+                                some -> some.forEach((name, fields) -> add(name, fields, out))));
         return out;
     }
 

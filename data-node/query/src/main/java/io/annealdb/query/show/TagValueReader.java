@@ -29,7 +29,7 @@ final class TagValueReader {
     static PagedNames<TagValue> values(
             SchemaReader reader,
             List<Source.Measurement> sources,
-            Predicate<String> keys,
+            KeyFilter keys,
             boolean counted) {
         if (!speaksOfValue(reader.condition())) {
             return reader.tagValues(

@@ -25,6 +25,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardView;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,6 +86,32 @@ public final class LocalReads implements ShardReads {
             return question.answer(view, new Question.Means(helpers::execute, cores, holding));
         } catch (DamagedException e) {
             throw damaged(shard, e);
+        }
+    }
+
+    @Override
+    public <A> Optional<Union<A>> askMerged(
+            List<ShardId> ids, Question.Names<A> question, Runnable progress) {
+        List<ShardId> whole = ids.stream().filter(this::isWhole).toList();
+        if (whole.size() < 2) {
+            return Optional.empty();
+        }
+        try {
+            A answer = question.answer(shards.names(whole, progress));
+            // Opening a shard may have shown that it is not whole.
+            return whole.stream().allMatch(this::isWhole)
+                    ? Optional.of(new Union<>(whole, answer))
+                    : Optional.empty();
+        } catch (IOException | UncheckedIOException | DamagedException e) {
+            return Optional.empty(); // asked alone, the shard that fails says why
+        }
+    }
+
+    private boolean isWhole(ShardId id) {
+        try {
+            return read(id, false, shard -> true);
+        } catch (RefusedException e) {
+            return false;
         }
     }
 

@@ -7,6 +7,7 @@ import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.GroupChanges;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.Engine;
@@ -70,6 +71,11 @@ public final class OwnedShards {
             return held.get();
         }
         return open(image, place, spec(place));
+    }
+
+    /** As {@link Engine#names}, of shards that were opened. */
+    NameSource names(List<ShardId> shards, Runnable progress) throws IOException {
+        return engine.names(shards, progress);
     }
 
     private Shard open(ClusterImage image, ShardPlace place, ShardSpec spec) throws IOException {

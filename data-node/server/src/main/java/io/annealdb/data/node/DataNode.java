@@ -51,6 +51,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataNode implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
+    private static final Duration KEEP_CONNECTED = Duration.ofSeconds(5);
 
     private static final int SHORT_CALL_KEY_BYTES = 32;
 
@@ -193,6 +195,9 @@ public final class DataNode implements Closeable {
         meta.learn(parts.images().image());
         parts.images().onChange(meta::learn);
         parts.start();
+        GrpcPeers peers = (GrpcPeers) parts.peers();
+        opened.keep(
+                scheduler.every(KEEP_CONNECTED, () -> peers.keepConnected(parts.health()))::cancel);
         SecureRandom secrets = new SecureRandom();
         ShardAnswers answers =
                 new ShardAnswers(

@@ -115,6 +115,21 @@ final class LocalNode implements NodeCalls {
         }
     }
 
+    @Override
+    public <A> Optional<Union<A>> askMerged(
+            List<ShardId> shards, Question.Names<A> question, Runnable progress) {
+        String name = question.getClass().getSimpleName();
+        try (RunningQuery read = queries.serve(name + " of several shards for a peer")) {
+            return reads.askMerged(
+                    shards,
+                    question.within(read.room().share()),
+                    () -> {
+                        progress.run();
+                        read.check();
+                    });
+        }
+    }
+
     private static Optional<GroupTotals> totals(Object answer) {
         if (answer instanceof Question.PlannedTotals planned) {
             return planned.totals();

@@ -8,6 +8,7 @@ import io.annealdb.points.time.Scheduler;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,15 +190,18 @@ public final class PeerWatch implements Closeable {
     }
 
     private List<NodeId> notConfirmedAfter(long millis) {
-        return others().stream()
-                .filter(
-                        node -> {
-                            Asked state = asked.get(node);
-                            return state == null
-                                    || !state.tried
-                                    || health.live(node) && state.confirmedMillis <= millis;
-                        })
-                .toList();
+        List<NodeId> unconfirmed = new ArrayList<>();
+        for (DataNodeInfo node : image.get().dataNodes()) {
+            Asked state = asked.get(node.id());
+            boolean confirmed =
+                    state != null
+                            && state.tried
+                            && (state.confirmedMillis > millis || !health.live(node.id()));
+            if (!confirmed && !node.id().equals(self)) {
+                unconfirmed.add(node.id());
+            }
+        }
+        return unconfirmed;
     }
 
     @Override

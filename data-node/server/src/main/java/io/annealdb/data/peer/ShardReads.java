@@ -4,6 +4,8 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads of one shard's copy on one node, this one or another. Unless {@code asItIs}, a copy that is
@@ -19,6 +21,24 @@ public interface ShardReads {
     /** Whatever the answer takes. */
     default <A> A ask(ShardId shard, Question<A> question, boolean asItIs) {
         return ask(shard, question, asItIs, Holding.UNBOUNDED);
+    }
+
+    /**
+     * What several copies answer together.
+     *
+     * @param shards those that it is of, at least one
+     */
+    record Union<A>(List<ShardId> shards, A answer) {}
+
+    /**
+     * The names in those of some copies that are whole. The others have to be asked one by one, and
+     * all of them if the result is empty.
+     *
+     * @param progress called as the work goes on; ends it by throwing
+     */
+    default <A> Optional<Union<A>> askMerged(
+            List<ShardId> shards, Question.Names<A> question, Runnable progress) {
+        return Optional.empty();
     }
 
     ColumnStream scan(ShardId shard, ShardContent.Scan scan, boolean asItIs);

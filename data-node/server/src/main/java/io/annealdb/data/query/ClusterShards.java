@@ -18,6 +18,7 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,9 @@ final class ClusterShards {
     private final class Catalog implements ShardCatalog {
         private final ShardReadings readings;
 
+        /** Whether a shard was opened that is read on a peer: only then are known fields used. */
+        private boolean readsElsewhere;
+
         Catalog(ShardReadings readings) {
             this.readings = readings;
         }
@@ -84,7 +88,9 @@ final class ClusterShards {
                         group.range().start() <= maxTime && minTime < group.range().end();
                 for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
                     if (readings.mode() == ReadMode.CLUSTER) {
-                        sources.add(anyOwner(group.range(), shard, readings));
+                        List<NodeId> order = owners.order(shard);
+                        readsElsewhere |= order.indexOf(self) != 0;
+                        sources.add(anyOwner(group.range(), shard, order, readings));
                     } else if (shard.owner(self).isPresent()) {
                         sources.add(ownCopy(group.range(), shard, readings));
                     }
@@ -101,7 +107,9 @@ final class ClusterShards {
             Object taking = new Object();
             BiConsumer<ShardSource, A> oneByOne =
                     (shard, answer) -> {
-                        fields.note(((FailoverShardSource) shard).id(), question, answer);
+                        if (readsElsewhere) {
+                            fields.note(((FailoverShardSource) shard).id(), question, answer);
+                        }
                         synchronized (taking) {
                             each.accept(shard, answer);
                         }
@@ -118,9 +126,50 @@ final class ClusterShards {
         }
 
         @Override
+        public Optional<Question.MeasurementColumns> columnsBefore(
+                ShardSource shard, String measurement) {
+            return fields.withTags(((FailoverShardSource) shard).id(), measurement);
+        }
+
+        @Override
         public boolean isElsewhere(ShardSource shard) {
             NodeId owner = ((FailoverShardSource) shard).wholeOwner();
             return owner != null && !owner.equals(self);
+        }
+
+        @Override
+        public boolean areOnOneNode(List<ShardSource> shards) {
+            return shards.stream()
+                            .map(shard -> ((FailoverShardSource) shard).wholeOwner())
+                            .distinct()
+                            .count()
+                    < 2;
+        }
+
+        /** Asks this node's copies, and shards that have no whole owner. */
+        private <A> void askHere(
+                List<FailoverShardSource> shards,
+                Question<A> question,
+                BiConsumer<ShardSource, A> each) {
+            Set<ShardId> answered = new HashSet<>();
+            if (question instanceof Question.Merged<A> merged && shards.size() > 1) {
+                List<ShardId> ids =
+                        shards.stream()
+                                .filter(shard -> self.equals(shard.wholeOwner()))
+                                .map(FailoverShardSource::id)
+                                .toList();
+                own.askMerged(ids, merged.names().ofShards(shards.size()), readings.query()::check)
+                        .ifPresent(
+                                union -> {
+                                    answered.addAll(union.shards());
+                                    each.accept(shards.get(0), union.answer());
+                                });
+            }
+            for (FailoverShardSource shard : shards) {
+                if (!answered.contains(shard.id())) {
+                    each.accept(shard, shard.ask(question));
+                }
+            }
         }
 
         /**
@@ -160,7 +209,7 @@ final class ClusterShards {
                 for (int helper = idle ? 1 : 0; helper < there.size(); helper++) {
                     helpers.execute(asked::help);
                 }
-                here.forEach(shard -> each.accept(shard, shard.ask(question)));
+                askHere(here, question, each);
                 sent.forEach(ofPeer -> ofPeer.receive(readings));
                 return Stream.concat(sent.stream(), asked.finish().stream())
                         .flatMap(ofPeer -> ofPeer.refused().stream())
@@ -171,11 +220,12 @@ final class ClusterShards {
         }
     }
 
-    private FailoverShardSource anyOwner(TimeRange times, ShardInfo shard, ShardReadings readings) {
+    private FailoverShardSource anyOwner(
+            TimeRange times, ShardInfo shard, List<NodeId> order, ShardReadings readings) {
         return new FailoverShardSource(
                 shard.id(),
                 times,
-                owners.order(shard),
+                order,
                 () -> cluster.askForOwnersAfter(shard).map(owners::order),
                 node -> node.equals(self) ? own : peers.peer(node),
                 readings,

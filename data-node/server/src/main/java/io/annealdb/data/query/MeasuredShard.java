@@ -68,7 +68,12 @@ final class MeasuredShard implements ShardSource {
     @Override
     public <A> A ask(Question<A> question) {
         totals += question instanceof Question.Totals ? 1 : 0;
-        return timed(() -> shard.ask(question));
+        A answer = timed(() -> shard.ask(question));
+        if (answer instanceof Question.PlannedRows planned && planned.rows().isPresent()) {
+            scans++;
+            planned.rows().get().forEach(run -> rows += run.size());
+        }
+        return answer;
     }
 
     @Override

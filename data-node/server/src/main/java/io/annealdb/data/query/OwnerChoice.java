@@ -29,6 +29,9 @@ final class OwnerChoice {
     }
 
     List<NodeId> order(ShardInfo shard) {
+        if (shard.owners().size() == 1 && shard.owners().get(0).state() != OwnerState.FILLING) {
+            return List.of(shard.owners().get(0).node());
+        }
         List<NodeId> peers = new ArrayList<>();
         List<NodeId> leaving = new ArrayList<>();
         boolean own = false;

@@ -87,7 +87,9 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
     private void askAll(Question<A> question, ShardReadings readings) {
         List<ShardId> shards = List.copyOf(open.keySet());
         boolean together = shards.size() > 1 && !(question instanceof Question.Totals);
-        if (together || question instanceof Question.Planned) {
+        boolean planned =
+                question instanceof Question.Planned || question instanceof Question.PlannedScan;
+        if (together || planned) {
             peer.ask(shards, question, this);
             return;
         }

@@ -59,7 +59,7 @@ final class Example implements WarmUp.Database {
 
     static final int ROWS = 400;
 
-    private static final String FIRST = "SELECT max(idle) FROM load WHERE time >= 1d";
+    private static final String FIRST = "SELECT * FROM load WHERE time >= 1d LIMIT 1";
     private static final NodeId SELF = new NodeId(1);
     static final NodeId PEER = new NodeId(2);
     private static final long DAY = 86_400_000_000_000L;
@@ -87,7 +87,7 @@ final class Example implements WarmUp.Database {
             server = serve(cluster, selects, clock);
             opened.push(server::close);
             if (hasPeer) {
-                ask(FIRST); // learns the peer's fields, with which others are planned
+                ask(FIRST); // learns the peer's columns, with which others are planned
             }
         } catch (IOException | RuntimeException e) {
             close();

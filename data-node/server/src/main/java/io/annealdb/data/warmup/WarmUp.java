@@ -44,7 +44,7 @@ public final class WarmUp implements Closeable {
 
     /**
      * What dashboards ask of a few series: most of what a node is asked. The second day may lie on
-     * a peer; rows themselves are asked for on this node alone.
+     * a peer.
      */
     static final List<String> SHORT =
             List.of(
@@ -54,8 +54,8 @@ public final class WarmUp implements Closeable {
                     "SELECT mean(\"user\"), max(\"system\"), max(wait), max(idle) FROM load WHERE"
                             + " (machine = 'm1' OR machine = 'm10') AND time >= 0s AND time <"
                             + " 98400s GROUP BY time(1h) fill(null)",
-                    "SELECT * FROM load WHERE (\"user\" > 80.0) AND (machine = 'm7') AND time >="
-                            + " '1970-01-01T00:20:00Z' AND time < '1970-01-01T01:20:00Z'");
+                    "SELECT * FROM load WHERE (\"user\" > 80.0) AND (machine = 'm10') AND time >="
+                            + " '1970-01-01T03:00:00Z' AND time < '1970-01-02T00:40:00Z'");
 
     /** What reads all series. */
     static final List<String> LONG =

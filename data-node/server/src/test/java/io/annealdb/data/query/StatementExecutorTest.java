@@ -502,6 +502,40 @@ class StatementExecutorTest {
                 .containsExactlyInAnyOrder(new NodeId(2), new NodeId(3));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT v FROM m", "SELECT * FROM m", "SELECT sum(v) FROM m"})
+    void aShortSelectOverManyShardsAsksEachPeerOnce(String statement) throws Exception {
+        for (int week = 0; week < 60; week++) {
+            cluster.group("db", week * WEEK);
+        }
+        cluster.copies.values().forEach(copy -> copy.point("m", 5, 1));
+        List<String> first = cluster.run(statement);
+        cluster.exchanges.clear();
+        cluster.copies.values().forEach(copy -> copy.calls = 0);
+        assertThat(cluster.run(statement)).isNotEmpty().isEqualTo(first);
+        assertThat(cluster.exchanges).containsExactlyInAnyOrder(new NodeId(2), new NodeId(3));
+        assertThat(cluster.copies.values().stream().mapToInt(copy -> copy.calls).sum())
+                .as("one look at each shard")
+                .isEqualTo(cluster.image().shards().size());
+    }
+
+    @Test
+    void aTagThatIsNewSinceTheLastQueryIsShown() throws Exception {
+        manyShards();
+        assertThat(cluster.run("SELECT * FROM m")).contains("[5, 1.0]");
+        copy(new NodeId(2)).point("m,host=a", 6, 2);
+        copy(new NodeId(3)).point("m,host=a", 6, 2);
+        assertThat(cluster.run("SELECT * FROM m")).contains("[5, null, 1.0]", "[6, a, 2.0]");
+    }
+
+    @Test
+    void aMeasurementThatIsNewSinceTheLastQueryIsRead() throws Exception {
+        manyShards();
+        assertThat(cluster.run("SELECT v FROM n")).isEmpty();
+        cluster.copies.values().forEach(copy -> copy.point("n", 6, 2));
+        assertThat(cluster.run("SELECT v FROM n")).contains("[6, 2.0]");
+    }
+
     @Test
     void onePeerThatDoesNotAnswerIsReplacedWithoutAskingAllAgain() throws Exception {
         manyShards();

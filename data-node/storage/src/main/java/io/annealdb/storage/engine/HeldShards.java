@@ -73,6 +73,21 @@ final class HeldShards {
         return Optional.ofNullable(shards.get(id));
     }
 
+    /**
+     * @throws IOException if one is not held
+     */
+    List<HeldShard> get(List<ShardId> ids) throws IOException {
+        List<HeldShard> found = new ArrayList<>(ids.size());
+        for (ShardId id : ids) {
+            HeldShard shard = shards.get(id);
+            if (shard == null) {
+                throw new IOException("shard " + id + " is not in this folder");
+            }
+            found.add(shard);
+        }
+        return found;
+    }
+
     /** In the order of their numbers; later ones show in it. */
     Collection<HeldShard> all() {
         return shards.values();

@@ -3,6 +3,7 @@ package io.annealdb.storage.engine;
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Delete;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.Engine;
@@ -16,6 +17,7 @@ import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
+import io.annealdb.storage.shard.MergedNames;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.Closeable;
 import java.io.IOException;
@@ -267,6 +269,11 @@ public final class LocalEngine implements Engine {
     @Override
     public Optional<Shard> shard(ShardId id) {
         return shards.get(id);
+    }
+
+    @Override
+    public NameSource names(List<ShardId> ids, Runnable progress) throws IOException {
+        return MergedNames.of(shards.get(ids), progress);
     }
 
     @Override

@@ -19,7 +19,8 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
-import io.annealdb.storage.ShardView;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.ShardCondition;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
@@ -180,6 +181,15 @@ public final class HeldShard implements Shard {
         return known.isPresent() ? known.get() : look(LocalShard::seriesIds);
     }
 
+    /** The same, if all of them are visible and it need not be opened to say so. */
+    Optional<RoaringBitmap> visibleAtRest() {
+        return atRest().filter(resting -> !resting.deletes()).flatMap(Rest::series);
+    }
+
+    SeriesIndex index() {
+        return services.index();
+    }
+
     /** Called now and then: lets it rest that nobody has used for so many calls. */
     public void restUnlessUsed(int calls) {
         if (isOpen()) {
@@ -310,7 +320,7 @@ public final class HeldShard implements Shard {
     }
 
     @Override
-    public ShardView view() throws IOException {
+    public LocalView view() throws IOException {
         return use(LocalShard::view);
     }
 

@@ -17,7 +17,6 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
-import io.annealdb.storage.ShardView;
 import io.annealdb.storage.shard.read.LocalPins;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.read.ShardDigest;
@@ -173,7 +172,7 @@ public final class LocalShard implements Shard {
     }
 
     @Override
-    public ShardView view() throws IOException {
+    public LocalView view() throws IOException {
         state.watch().setAside();
         state.lock().lock();
         try {

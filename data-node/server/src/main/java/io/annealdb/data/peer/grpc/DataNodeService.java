@@ -52,6 +52,7 @@ import io.annealdb.proto.RunningQueriesRequest;
 import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.ShardFilesRequest;
+import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShortCallsReply;
 import io.annealdb.proto.ShortCallsRequest;
 import io.annealdb.proto.StopHopReply;
@@ -64,7 +65,6 @@ import io.annealdb.proto.VersionsRequest;
 import io.annealdb.proto.WhisperProto;
 import io.annealdb.proto.WriteReply;
 import io.annealdb.proto.WriteRequest;
-import io.annealdb.query.exec.Question;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles;
@@ -226,16 +226,9 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     public void namesOfShards(NamesOfShardsRequest request, StreamObserver<ScanChunk> out) {
         stream(
                 out,
-                checkpoint -> {
-                    Question<?> question = QuestionMessages.decode(request.getNames());
-                    return EncodedRuns.of(
-                            request.getShardIdsList().stream()
-                                    .map(
-                                            shard -> {
-                                                checkpoint.run();
-                                                return answers.names(question, shard).toByteArray();
-                                            }));
-                });
+                checkpoint ->
+                        EncodedRuns.of(
+                                answers.names(request, checkpoint).map(ShardNames::toByteArray)));
     }
 
     @Override

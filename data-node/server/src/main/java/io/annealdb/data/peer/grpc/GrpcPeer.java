@@ -124,10 +124,18 @@ final class GrpcPeer implements Peer {
      * @param wanted whether it takes those that are to be made
      */
     private Optional<ShortCalls.Place> place(Predicate<ShortCallsReply> wanted) {
-        ShortCallsReply reply =
-                blocking(
-                        SIGN_OF_LIFE_MAX,
-                        stub -> stub.shortCalls(ShortCallsRequest.getDefaultInstance()));
+        ShortCallsReply reply;
+        try {
+            reply =
+                    blocking(
+                            SIGN_OF_LIFE_MAX,
+                            stub -> stub.shortCalls(ShortCallsRequest.getDefaultInstance()));
+        } catch (PeerException e) {
+            if (isUnknownCall(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
         if (reply.getPort() == 0 || !wanted.test(reply)) {
             return Optional.empty();
         }
@@ -288,6 +296,9 @@ final class GrpcPeer implements Peer {
     @Override
     @SuppressWarnings("unchecked") // totals are what is asked for then
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
+        if (question instanceof Question.Merged<A> merged) {
+            return ask(shard, merged.names(), asItIs, holding);
+        }
         if (question instanceof Question.Totals totals) {
             return (A) totals(shard, totals, asItIs, holding);
         }
@@ -297,6 +308,9 @@ final class GrpcPeer implements Peer {
         if (question instanceof Question.Planned planned) {
             Question.Fields fields = new Question.Fields(planned.measurement());
             return (A) new Question.PlannedTotals(ask(shard, fields, asItIs), Optional.empty());
+        }
+        if (question instanceof Question.PlannedScan planned) {
+            return (A) new Question.PlannedRows(columns(shard, planned, asItIs), Optional.empty());
         }
         if (question instanceof Question.Columns columns) {
             return (A) columns(shard, columns.measurement(), asItIs);
@@ -310,6 +324,18 @@ final class GrpcPeer implements Peer {
         }
         NamesReply reply = blocking(NAMES_MAX, stub -> stub.names(request));
         return QuestionMessages.decodeAnswer(question, List.of(reply));
+    }
+
+    private Question.MeasurementColumns columns(
+            ShardId shard, Question.PlannedScan planned, boolean asItIs) {
+        String measurement = planned.measurement();
+        if (planned.tags()) {
+            return columns(shard, measurement, asItIs);
+        }
+        return Question.MeasurementColumns.of(
+                measurement.isEmpty()
+                        ? Map.of()
+                        : ask(shard, new Question.Fields(measurement), asItIs));
     }
 
     /** In the two questions that peers of all releases know. */
@@ -370,11 +396,28 @@ final class GrpcPeer implements Peer {
         boolean answered =
                 question instanceof Question.Planned planned
                         ? askPlanned(shards, planned, (Answers<Question.PlannedTotals>) answers)
-                        : !(question instanceof Question.Columns)
+                        : (!asksForColumns(question) || shortCalls.areTaken())
                                 && askTogether(shards, question, answers);
         if (!answered) {
             Peer.super.ask(shards, question, answers);
         }
+    }
+
+    /** Peers know that question since they take short calls. */
+    private static boolean asksForColumns(Question<?> question) {
+        return question instanceof Question.Columns
+                || question instanceof Question.PlannedScan planned && planned.tags();
+    }
+
+    /** Has a connection for short calls at hand: opens one, or keeps one from going idle. */
+    void keepConnected() {
+        send(List.of(), new Question.Fields(""))
+                .ifPresent(
+                        sent -> {
+                            try (sent) {
+                                sent.receive(new OneAnswer<>());
+                            }
+                        });
     }
 
     @Override
@@ -391,15 +434,14 @@ final class GrpcPeer implements Peer {
                                     (answer, answers) ->
                                             call.take(answer.getPlanned(), node, answers));
         }
-        if (question instanceof Question.Fields
-                || question instanceof Question.TagKeys
-                || question instanceof Question.Columns) {
+        if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
             return send(
                     ShortQuestion.newBuilder().setNames(QuestionMessages.encode(shards, question)),
                     shards,
                     question,
                     (answer, answers) ->
-                            answer.getNamesList().forEach(each -> take(each, question, answers)));
+                            answer.getNamesList()
+                                    .forEach(each -> take(each, question, shards.size(), answers)));
         }
         return Optional.empty();
     }
@@ -449,7 +491,7 @@ final class GrpcPeer implements Peer {
         NamesOfShardsRequest request = QuestionMessages.encode(shards, question);
         try (RemoteScan replies = RemoteScan.start(node, channel(), request)) {
             while (replies.hasNext()) {
-                take(ShardNames.parseFrom(replies.nextBytes()), question, answers);
+                take(ShardNames.parseFrom(replies.nextBytes()), question, shards.size(), answers);
             }
             return true;
         } catch (InvalidProtocolBufferException e) {
@@ -462,11 +504,16 @@ final class GrpcPeer implements Peer {
         }
     }
 
-    private <A> void take(ShardNames reply, Question<A> question, Answers<A> answers) {
+    private <A> void take(ShardNames reply, Question<A> question, int shards, Answers<A> answers) {
         ShardId shard = new ShardId(reply.getShardId());
         if (reply.getFailure() == 0) {
-            answers.answered(
-                    shard, QuestionMessages.decodeAnswer(question, List.of(reply.getNames())));
+            A answer;
+            try {
+                answer = QuestionMessages.decodeAnswer(question, reply.getNames(), shards);
+            } catch (MalformedException e) {
+                throw Failures.peer(node, e);
+            }
+            answers.answered(shard, answer);
         } else {
             answers.refused(shard, Failures.peer(node, reply.getFailure(), reply.getWhy()));
         }

@@ -1,6 +1,8 @@
 package io.annealdb.data.peer.grpc;
 
 import io.annealdb.data.peer.Peer;
+import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.shortcall.ShortCalls;
 import io.annealdb.image.ClusterImage;
@@ -14,9 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Peers over gRPC, at the addresses that the image has. */
 public final class GrpcPeers implements Peers, Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcPeers.class);
+
     private record Known(String address, GrpcPeer peer) {}
 
     private final NodeId self;
@@ -48,6 +54,10 @@ public final class GrpcPeers implements Peers, Closeable {
 
     @Override
     public Peer peer(NodeId node) {
+        return known(node);
+    }
+
+    private GrpcPeer known(NodeId node) {
         String address = image.get().dataNode(node).map(DataNodeInfo::rpcAddress).orElse("");
         Known known = peers.get(node);
         return known != null && known.address.equals(address)
@@ -67,6 +77,22 @@ public final class GrpcPeers implements Peers, Closeable {
 
     private GrpcPeer open(NodeId node, String address) {
         return new GrpcPeer(self, node, address, channels, callbacks, writeTimeout, shortCalls);
+    }
+
+    /**
+     * Keeps a connection for short calls to each peer that answers, so that a query after a pause
+     * need not go over gRPC. To be called several times a minute; it waits for the peers.
+     */
+    public void keepConnected(PeerHealth health) {
+        for (DataNodeInfo node : image.get().dataNodes()) {
+            if (!node.id().equals(self) && health.live(node.id())) {
+                try {
+                    known(node.id()).keepConnected();
+                } catch (PeerException e) {
+                    LOG.debug("no short call to node {}", node.id(), e);
+                }
+            }
+        }
     }
 
     @Override

@@ -43,6 +43,10 @@ final class PlannedMessages {
 
     private static List<ByteString> parts(GroupTotals totals) {
         List<ByteString> parts = new ArrayList<>();
+        if (totals.isEmpty()) {
+            totals.close();
+            return parts;
+        }
         try (EncodedRuns runs = EncodedRuns.of(totals)) {
             runs.forEachRemaining(part -> parts.add(UnsafeByteOperations.unsafeWrap(part)));
         }

@@ -41,6 +41,7 @@ final class QuestionMessages {
     /**
      * How questions of a kind travel, and their answers, which may come in parts.
      *
+     * @param sentAs null for a kind that travels beside another
      * @param paged whether an answer may be longer than one message
      */
     private record Form<Q extends Question<A>, A>(
@@ -51,6 +52,8 @@ final class QuestionMessages {
             Function<NamesRequest, Q> decode,
             BiConsumer<A, NamesReply.Builder> encodeAnswer,
             BiFunction<Q, List<NamesReply>, A> decodeAnswer) {}
+
+    private static final long SHORT_PAGES_BYTES_MAX = 8 << 20;
 
     private static final List<Form<?, ?>> FORMS =
             List.of(
@@ -118,14 +121,22 @@ final class QuestionMessages {
                             false,
                             (question, out) -> out.setColumnsOf(question.measurement()),
                             request -> new Question.Columns(request.getColumnsOf()),
-                            (columns, out) ->
-                                    out.addAllFields(encode(columns.fields()))
-                                            .addTagsBuilder()
-                                            .addAllNames(columns.tags()),
+                            QuestionMessages::encodeColumns,
+                            (question, parts) -> columns(parts.get(0))),
+                    new Form<Question.PlannedScan, Question.PlannedRows>(
+                            Question.PlannedScan.class,
+                            null,
+                            false,
+                            PlannedScanMessages::encode,
+                            PlannedScanMessages::decode,
+                            (answer, out) -> {
+                                encodeColumns(answer.columns(), out);
+                                PlannedScanMessages.encodeRows(answer.rows(), out);
+                            },
                             (question, parts) ->
-                                    Question.MeasurementColumns.of(
-                                            decode(parts.get(0).getFieldsList()),
-                                            tags(parts.get(0)))),
+                                    new Question.PlannedRows(
+                                            columns(parts.get(0)),
+                                            PlannedScanMessages.rows(parts.get(0)))),
                     new Form<
                             Question.FieldsByMeasurement,
                             SortedMap<String, Map<String, Set<FieldType>>>>(
@@ -197,8 +208,25 @@ final class QuestionMessages {
     static NamesOfShardsRequest encode(List<ShardId> shards, Question<?> question) {
         NamesOfShardsRequest.Builder out = NamesOfShardsRequest.newBuilder();
         shards.forEach(shard -> out.addShardIds(shard.value()));
-        encode(question, out.getNamesBuilder());
-        return out.build();
+        encode(unwrapped(question), out.getNamesBuilder());
+        return out.setMerged(question instanceof Question.Merged).build();
+    }
+
+    /** What is asked of each shard, whether answers may be merged or not. */
+    static <A> Question<A> unwrapped(Question<A> question) {
+        return question instanceof Question.Merged<A> merged ? merged.names() : question;
+    }
+
+    /** Whether the answers of so many shards are expected to fit into a short call. */
+    static boolean isShort(Question<?> question, int shards) {
+        Question<?> asked = unwrapped(question);
+        long pageBytes = 0;
+        if (asked instanceof Question.Series series) {
+            pageBytes = series.wanted().bytesMax();
+        } else if (asked instanceof Question.TagValues values) {
+            pageBytes = values.wanted().bytesMax();
+        }
+        return !(asked instanceof Question.Totals) && pageBytes <= SHORT_PAGES_BYTES_MAX / shards;
     }
 
     private static <A> void encode(Question<A> question, NamesRequest.Builder out) {
@@ -206,6 +234,9 @@ final class QuestionMessages {
     }
 
     static Question<?> decode(NamesRequest request) {
+        if (request.hasFewRows()) {
+            return PlannedScanMessages.decode(request);
+        }
         for (Form<?, ?> form : FORMS) {
             if (form.sentAs == request.getQuestionCase()) {
                 return form.decode.apply(request);
@@ -225,6 +256,15 @@ final class QuestionMessages {
      */
     static <A> A decodeAnswer(Question<A> question, List<NamesReply> parts) {
         return form(question).decodeAnswer.apply(question, parts);
+    }
+
+    /** The answer of one among several shards. */
+    static <A> A decodeAnswer(Question<A> question, NamesReply reply, int shards) {
+        return decodeAnswer(
+                question instanceof Question.Merged<A> merged
+                        ? merged.names().ofShards(shards)
+                        : question,
+                List.of(reply));
     }
 
     private static void encode(Question.TagValues question, NamesRequest.Builder out) {
@@ -301,6 +341,14 @@ final class QuestionMessages {
         CostQuestion cost = request.getCost();
         return new Question.Cost(
                 ReadMessages.predicate(cost.getPredicate()), cost.getMinTime(), cost.getMaxTime());
+    }
+
+    private static void encodeColumns(Question.MeasurementColumns columns, NamesReply.Builder out) {
+        out.addAllFields(encode(columns.fields())).addTagsBuilder().addAllNames(columns.tags());
+    }
+
+    private static Question.MeasurementColumns columns(NamesReply reply) {
+        return Question.MeasurementColumns.of(decode(reply.getFieldsList()), tags(reply));
     }
 
     private static void encodeTags(

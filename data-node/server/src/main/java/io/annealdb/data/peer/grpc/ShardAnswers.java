@@ -9,6 +9,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.ColumnsCodec;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.PlannedReply;
@@ -21,11 +22,15 @@ import io.annealdb.proto.ShortQuestion;
 import io.annealdb.proto.WriteRequest;
 import io.annealdb.query.exec.Question;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What this node's shards answer to questions that go to several at once, over gRPC and in short
@@ -48,7 +53,7 @@ public final class ShardAnswers {
         this.numbers = numbers;
     }
 
-    /** How many short calls have come. */
+    /** How many short calls have come, but for those that only keep a connection. */
     public long calls() {
         return answered.sum();
     }
@@ -59,24 +64,20 @@ public final class ShardAnswers {
      * @return a {@link ShortAnswer}
      */
     public byte[] answer(byte[] call, Runnable goesOn) {
-        answered.increment();
         ShortQuestion question;
         try {
             question = ShortQuestion.parseFrom(call);
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedException("no question: " + e.getMessage());
         }
+        if (!question.hasNames() || question.getNames().getShardIdsCount() > 0) {
+            answered.increment();
+        }
         ShortAnswer.Builder out = ShortAnswer.newBuilder();
         switch (question.getQuestionCase()) {
             case PLANNED -> out.setPlanned(planned(question.getPlanned(), goesOn));
             case SCAN -> scan(question.getScan(), out);
-            case NAMES -> {
-                Question<?> names = QuestionMessages.decode(question.getNames().getNames());
-                for (long shard : question.getNames().getShardIdsList()) {
-                    goesOn.run();
-                    out.addNames(names(names, shard));
-                }
-            }
+            case NAMES -> names(question.getNames(), goesOn).forEach(out::addNames);
             case WRITE -> write(question.getWrite(), out);
             case WRITES -> write(question.getWrites().getWritesList(), out);
             case QUESTION_NOT_SET -> throw new MalformedException("a question of a later release");
@@ -122,10 +123,51 @@ public final class ShardAnswers {
         return out.setShardId(shard);
     }
 
-    ShardNames names(Question<?> question, long shard) {
-        ShardNames.Builder out = ShardNames.newBuilder().setShardId(shard);
+    /**
+     * An answer for each shard; those that are not merged are computed as they are taken.
+     *
+     * @param goesOn as in {@link #answer}
+     */
+    Stream<ShardNames> names(NamesOfShardsRequest request, Runnable goesOn) {
+        Question<?> question = QuestionMessages.decode(request.getNames());
+        Set<ShardId> left = new LinkedHashSet<>();
+        request.getShardIdsList().forEach(shard -> left.add(new ShardId(shard)));
+        List<ShardNames> merged = new ArrayList<>();
+        if (request.getMerged() && left.size() > 1 && question instanceof Question.Names<?> names) {
+            merge(names, left, merged, goesOn);
+        }
+        return Stream.concat(
+                merged.stream(), left.stream().map(shard -> names(question, shard, goesOn)));
+    }
+
+    /**
+     * The union comes first: a caller that has received an empty answer has received the union.
+     *
+     * @param left those that are answered are taken out
+     */
+    private <A> void merge(
+            Question.Names<A> question, Set<ShardId> left, List<ShardNames> out, Runnable goesOn) {
+        Optional<ShardReads.Union<A>> union =
+                node.askMerged(List.copyOf(left), question.ofShards(left.size()), goesOn);
+        if (union.isPresent()) {
+            NamesReply reply = QuestionMessages.encodeAnswer(question, union.get().answer());
+            NamesReply nothing = QuestionMessages.encodeAnswer(question, question.ofNothing());
+            for (ShardId shard : union.get().shards()) {
+                out.add(
+                        ShardNames.newBuilder()
+                                .setShardId(shard.value())
+                                .setNames(out.isEmpty() ? reply : nothing)
+                                .build());
+                left.remove(shard);
+            }
+        }
+    }
+
+    private <A> ShardNames names(Question<A> question, ShardId shard, Runnable goesOn) {
+        goesOn.run();
+        ShardNames.Builder out = ShardNames.newBuilder().setShardId(shard.value());
         try {
-            out.setNames(names(question, NamesRequest.newBuilder().setShardId(shard).build()));
+            out.setNames(QuestionMessages.encodeAnswer(question, node.ask(shard, question, false)));
         } catch (RuntimeException e) {
             Status why = Failures.status(e);
             out.setFailure(why.getCode().value()).setWhy(String.valueOf(why.getDescription()));

@@ -39,6 +39,9 @@ public final class ShortCalls implements Closeable {
     /** A node that takes no short calls, or whose port is closed, is asked again after so long. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
 
+    /** One that does not answer at all may be starting. */
+    private static final Duration AFTER_NO_ANSWER = Duration.ofSeconds(1);
+
     /**
      * Where the node takes short calls.
      *
@@ -180,6 +183,11 @@ public final class ShortCalls implements Closeable {
         return Optional.of(new Sent(frames));
     }
 
+    /** Whether there is a connection, idle or not. */
+    public synchronized boolean areTaken() {
+        return open > 0;
+    }
+
     private Frames take() {
         synchronized (this) {
             long now = clock.millis();
@@ -202,8 +210,10 @@ public final class ShortCalls implements Closeable {
 
     private void open() {
         Frames frames = null;
+        Duration pause = AFTER_NO_ANSWER;
         try {
             Optional<Place> place = callee.find();
+            pause = AFTER_FAILURE;
             if (place.isPresent() && tls.map(own -> own.calls(place.get().tls())).orElse(true)) {
                 frames = connect(place.get());
             }
@@ -213,7 +223,7 @@ public final class ShortCalls implements Closeable {
         synchronized (this) {
             opening = false;
             if (frames == null) {
-                notBeforeMillis = clock.millis() + AFTER_FAILURE.toMillis();
+                notBeforeMillis = clock.millis() + pause.toMillis();
                 return;
             }
             open++;

@@ -5,19 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Page;
 import io.annealdb.points.ScanCost;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
+import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TagValue;
+import io.annealdb.proto.NamesReply;
+import io.annealdb.proto.NamesRequest;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a shard can be asked for can be asked of another node. */
 class QuestionMessagesTest {
@@ -28,7 +35,13 @@ class QuestionMessagesTest {
     /** These have messages of their own, and tests. */
     private final List<Class<?>> sent =
             new ArrayList<>(
-                    List.of(Question.Totals.class, Question.Planned.class, Question.FewRows.class));
+                    List.of(
+                            Question.Totals.class,
+                            Question.Planned.class,
+                            Question.FewRows.class,
+                            Question.PlannedScan.class,
+                            Question.Merged.class,
+                            Question.Names.class));
 
     private <A> void travels(Question<A> question, A answer) {
         assertThat(
@@ -81,6 +94,54 @@ class QuestionMessagesTest {
                 new Question.FieldsByMeasurement(SOME),
                 new TreeMap<>(Map.of("cpu", Map.of("v", Set.of(FieldType.FLOAT)))));
         travels(new Question.Cost(SOME, -5, 5), new ScanCost(1, 2, 3, 4, 5));
-        assertThat(sent).contains(Question.class.getPermittedSubclasses());
+        assertThat(sent)
+                .contains(Question.class.getPermittedSubclasses())
+                .contains(Question.Names.class.getPermittedSubclasses());
+    }
+
+    private static Question.PlannedScan plannedScan(boolean tags) {
+        return new Question.PlannedScan(
+                "cpu", tags, new ShardContent.Scan(SOME, List.of("v"), 0, 9, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlannedScanAndItsRowsArriveAsTheyWereSent(boolean tags) {
+        Question.PlannedScan question = plannedScan(tags);
+        assertThat(
+                        QuestionMessages.decode(
+                                QuestionMessages.encode(new ShardId(7), question, false)))
+                .usingRecursiveComparison()
+                .ignoringFields("allowance")
+                .isEqualTo(question);
+        SeriesColumns.Column[] columns = {
+            new SeriesColumns.Column(FieldType.INTEGER, new long[] {7}, null, null)
+        };
+        NamesReply reply =
+                QuestionMessages.encodeAnswer(
+                        question,
+                        new Question.PlannedRows(
+                                Question.MeasurementColumns.of(Map.of()),
+                                Optional.of(
+                                        List.of(new SeriesColumns(KEY, new long[] {1}, columns)))));
+        SeriesColumns run =
+                QuestionMessages.decodeAnswer(question, List.of(reply)).rows().orElseThrow().get(0);
+        assertThat(run.series()).isEqualTo(KEY);
+        assertThat(run.columns()[0].bits()).containsExactly(7);
+    }
+
+    @Test
+    void anEarlierReleaseAnswersAPlannedScanWithFieldsAndItsRowsAreNotTakenForNone() {
+        Question.PlannedScan question = plannedScan(false);
+        NamesRequest request = QuestionMessages.encode(new ShardId(7), question, false);
+        Question.Fields understood =
+                (Question.Fields)
+                        QuestionMessages.decode(request.toBuilder().clearFewRows().build());
+        Map<String, Set<FieldType>> fields = Map.of("v", Set.of(FieldType.FLOAT));
+        Question.PlannedRows answer =
+                QuestionMessages.decodeAnswer(
+                        question, List.of(QuestionMessages.encodeAnswer(understood, fields)));
+        assertThat(answer.columns().fields()).isEqualTo(fields);
+        assertThat(answer.rows()).isEmpty();
     }
 }

@@ -1,17 +1,13 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.KeySort;
-import io.annealdb.points.Page;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
-import io.annealdb.points.TagValue;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SubcellSet;
@@ -36,13 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
-public final class LocalView implements ShardView {
+public final class LocalView extends IndexedNames implements ShardView {
     /** Fewer series than this are not worth a thread of their own. */
     private static final int PART_SERIES_MIN = 32;
 
@@ -64,7 +58,7 @@ public final class LocalView implements ShardView {
     private final SubcellReader subcellReader;
     private final Map<String, Map<String, Set<FieldType>>> types;
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
-    private final SeriesReader probe;
+    private SeriesReader probe; // null until it is needed
     private SeriesListing listing; // null until it is needed
     private RoaringBitmap ids;
     private CellSeries cells; // null until asked for
@@ -80,12 +74,24 @@ public final class LocalView implements ShardView {
             SeriesIndex index,
             SubcellReader subcellReader,
             Map<String, Map<String, Set<FieldType>>> types) {
+        super(index);
         this.snapshot = snapshot;
         this.geometry = geometry;
         this.index = index;
         this.subcellReader = subcellReader;
         this.types = types;
-        this.probe = new SeriesReader(snapshot);
+    }
+
+    private SeriesReader probe() {
+        if (probe == null) {
+            probe = new SeriesReader(snapshot);
+        }
+        return probe;
+    }
+
+    /** Whether a delete may hide something. */
+    public boolean hasDeletes() {
+        return !snapshot.deletes().isEmpty();
     }
 
     /** Series of the database that match, those of the shard's files among them. */
@@ -127,8 +133,8 @@ public final class LocalView implements ShardView {
         return listing;
     }
 
-    /** Numbers of the series that the shard holds something of. */
-    private RoaringBitmap held() {
+    /** Numbers of the series that the shard holds something of; not to be changed. */
+    public RoaringBitmap held() {
         if (ids == null) {
             ids = snapshot.ids();
         }
@@ -139,7 +145,7 @@ public final class LocalView implements ShardView {
         if (snapshot.deletesFor(series.key(), Long.MIN_VALUE, Long.MAX_VALUE).isEmpty()) {
             return inFile(series) || inCache(series);
         }
-        probe.startAll(series.key(), series.id(), EVERYTHING);
+        probe().startAll(series.key(), series.id(), EVERYTHING);
         return probe.next();
     }
 
@@ -161,7 +167,8 @@ public final class LocalView implements ShardView {
     }
 
     /** Series with a visible point: one by one only those are looked at that a delete speaks of. */
-    private RoaringBitmap visible(SeriesPredicate predicate) {
+    @Override
+    public RoaringBitmap visible(SeriesPredicate predicate) {
         RoaringBitmap found = select(predicate);
         RoaringBitmap doubtful = new RoaringBitmap();
         if (found.getCardinality() < LISTED_MIN) {
@@ -179,47 +186,6 @@ public final class LocalView implements ShardView {
                     }
                 });
         return found;
-    }
-
-    @Override
-    public SortedSet<String> measurements(SeriesPredicate predicate) {
-        return index.measurements(visible(predicate));
-    }
-
-    @Override
-    public Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted) {
-        Page.Builder<SeriesKey> page =
-                new Page.Builder<>(wanted, keys -> KeySort.sorted(keys, SeriesKey::bytes));
-        index.forEachKey(
-                visible(predicate),
-                wanted.after(),
-                (key, id) -> {
-                    page.add(key);
-                    return !page.isLeftOut(key);
-                });
-        return page.build();
-    }
-
-    @Override
-    public SeriesSketch count(SeriesPredicate predicate, boolean alone) {
-        RoaringBitmap found = visible(predicate);
-        if (alone) {
-            return new SeriesSketch(found.getLongCardinality());
-        }
-        SeriesSketch sketch = new SeriesSketch();
-        index.forEachKey(found, (key, id) -> sketch.add(key));
-        return sketch;
-    }
-
-    @Override
-    public SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate predicate) {
-        return index.tagKeys(visible(predicate));
-    }
-
-    @Override
-    public Page<TagValue> tagValues(
-            SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
-        return index.tagValues(visible(predicate), keys, wanted);
     }
 
     @Override
@@ -283,7 +249,9 @@ public final class LocalView implements ShardView {
 
     @Override
     public Map<String, Set<FieldType>> fields(String measurement) {
-        return shownTypes.computeIfAbsent(measurement, this::shown);
+        return hasDeletes()
+                ? shownTypes.computeIfAbsent(measurement, this::shown)
+                : types.getOrDefault(measurement, Map.of());
     }
 
     /**
@@ -293,9 +261,6 @@ public final class LocalView implements ShardView {
      */
     private Map<String, Set<FieldType>> shown(String measurement) {
         Map<String, Set<FieldType>> held = types.getOrDefault(measurement, Map.of());
-        if (snapshot.deletes().isEmpty()) {
-            return Collections.unmodifiableMap(held);
-        }
         Map<String, Set<FieldType>> shown = new TreeMap<>();
         held.forEach(
                 (field, of) -> {
@@ -313,7 +278,7 @@ public final class LocalView implements ShardView {
     private boolean anyVisible(String measurement, String field, FieldType type) {
         Shape.Column[] lane = {new Shape.Column(field, type)};
         for (Candidate series : candidates(new SeriesPredicate.MeasurementIs(measurement))) {
-            probe.start(lane, series.key(), series.id(), EVERYTHING);
+            probe().start(lane, series.key(), series.id(), EVERYTHING);
             if (probe.next()) {
                 return true;
             }
@@ -382,7 +347,7 @@ public final class LocalView implements ShardView {
         Rows.Builder out = Rows.builder();
         int id = index.find(series);
         if (id >= 0) {
-            probe.startAll(series, id, SeriesReader.Wanted.versions(first, last));
+            probe().startAll(series, id, SeriesReader.Wanted.versions(first, last));
             while (out.size() < rowsMax && out.textBytes() < textBytesMax && probe.next()) {
                 addVersions(series, probe.rows(), out);
             }

@@ -35,6 +35,9 @@ final class SeriesOrder {
      * @return the same numbers in order
      */
     int[] of(int[] series, List<ShardFile> files) {
+        if (series.length < 2) {
+            return series;
+        }
         BlockFile widest =
                 files.stream()
                         .map(ShardFile::file)

@@ -9,6 +9,7 @@ import io.annealdb.points.Stamp;
 import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -183,7 +184,7 @@ public final class FieldTypes {
                     (measurement, fields) -> {
                         Map<String, Set<FieldType>> of = new TreeMap<>();
                         fields.forEach((field, types) -> of.put(field, EnumSet.copyOf(types)));
-                        copy.put(measurement, of);
+                        copy.put(measurement, Collections.unmodifiableMap(of));
                     });
             known = copy;
         }

@@ -1,0 +1,78 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.points.ScanCost;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.ShardContent;
+import io.annealdb.query.Holding;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a shard at once if there is little to read, so that the result needs no stream. */
+final class ShortReads {
+    private static final int SERIES_MAX = 256;
+
+    private static final int SCAN_BLOCKS_MAX = 32;
+    private static final int SCAN_CACHED_ROWS_MAX = 10_000;
+    private static final int SCAN_BYTES_MAX = 512 << 10;
+
+    private static final int TOTALS_BLOCKS_MAX = 128;
+    private static final int TOTALS_CACHED_ROWS_MAX = 100_000;
+
+    private ShortReads() {}
+
+    /** Empty if they are many. */
+    static Optional<List<SeriesColumns>> rows(
+            ShardContent copy, ShardContent.Scan scan, Allowance allowance) {
+        if (!allowance.isLeft() || !copy.hasAtMost(scan.series(), SERIES_MAX)) {
+            return Optional.empty();
+        }
+        if (scan.rowsMax() > 1) {
+            ScanCost cost = copy.cost(scan.series(), scan.minTime(), scan.maxTime());
+            if (!isWithin(cost, SCAN_BLOCKS_MAX, SCAN_CACHED_ROWS_MAX)) {
+                return Optional.empty();
+            }
+            if (cost.series() == 0) {
+                return Optional.of(List.of());
+            }
+        }
+        List<SeriesColumns> rows = new ArrayList<>();
+        long bytes = 0;
+        for (ShardContent.Part part : copy.parts(scan, 1)) {
+            Iterator<SeriesColumns> runs = part.rows();
+            while (bytes <= SCAN_BYTES_MAX && runs.hasNext()) {
+                SeriesColumns run = runs.next();
+                bytes += run.heapBytes();
+                rows.add(run);
+            }
+        }
+        allowance.take(bytes); // also if they are dropped: it bounds the work that is wasted
+        return bytes <= SCAN_BYTES_MAX ? Optional.of(rows) : Optional.empty();
+    }
+
+    /** Empty if there is much to read. */
+    static Optional<GroupTotals> totals(
+            ShardContent copy, Question.Totals question, Allowance allowance, Holding holding) {
+        if (!allowance.isLeft() || !copy.hasAtMost(question.series(), SERIES_MAX)) {
+            return Optional.empty();
+        }
+        Aggregation what = question.what();
+        ScanCost cost = copy.cost(question.series(), what.firstTime(), what.lastTime());
+        if (!isWithin(cost, TOTALS_BLOCKS_MAX, TOTALS_CACHED_ROWS_MAX)) {
+            return Optional.empty();
+        }
+        if (cost.series() == 0) {
+            return Optional.of(question.ofNothing());
+        }
+        GroupTotals totals = question.answer(copy, new Question.Means(work -> {}, 1, holding));
+        allowance.take(totals.heapBytes());
+        return Optional.of(totals);
+    }
+
+    /** One block of each series is always little: a series that is written seldom has no more. */
+    private static boolean isWithin(ScanCost cost, int blocksMax, int cachedRowsMax) {
+        return cost.blocks() <= Math.max(blocksMax, cost.series())
+                && cost.cachedRows() <= cachedRowsMax;
+    }
+}

@@ -1,0 +1,62 @@
+package io.annealdb.query.rows;
+
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
+import io.annealdb.query.SeriesSource;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A shard whose rows for a scan are in memory. It serves that scan, and the same of some of its
+ * series; any other goes to the shard.
+ */
+final class FetchedRows implements SeriesSource {
+    private final SeriesSource shard;
+    private final ShardContent.Scan fetched;
+    private final List<SeriesColumns> runs;
+    private Map<SeriesKey, List<SeriesColumns>> bySeries; // null until it is needed
+
+    FetchedRows(SeriesSource shard, ShardContent.Scan fetched, List<SeriesColumns> runs) {
+        this.shard = shard;
+        this.fetched = fetched;
+        this.runs = runs;
+    }
+
+    /** Only those that have rows in the scan. */
+    @Override
+    public List<SeriesKey> series(SeriesPredicate predicate) {
+        return runs(predicate).stream().map(SeriesColumns::series).distinct().toList();
+    }
+
+    /**
+     * @param scan of no other series than were fetched
+     */
+    @Override
+    public Iterator<SeriesColumns> scan(ShardContent.Scan scan) {
+        boolean covered =
+                scan.minTime() == fetched.minTime()
+                        && scan.maxTime() == fetched.maxTime()
+                        && scan.ascending() == fetched.ascending()
+                        && scan.rowsMax() <= fetched.rowsMax()
+                        && scan.fields().equals(fetched.fields())
+                        && scan.ranges().equals(fetched.ranges());
+        return covered ? runs(scan.series()).iterator() : shard.scan(scan);
+    }
+
+    private List<SeriesColumns> runs(SeriesPredicate predicate) {
+        if (runs.isEmpty() || predicate.equals(fetched.series())) {
+            return runs;
+        }
+        if (predicate instanceof SeriesPredicate.SeriesIs one) {
+            if (bySeries == null) {
+                bySeries = runs.stream().collect(Collectors.groupingBy(SeriesColumns::series));
+            }
+            return bySeries.getOrDefault(one.key(), List.of());
+        }
+        return runs.stream().filter(run -> predicate.matches(run.series())).toList();
+    }
+}

@@ -1,0 +1,104 @@
+package io.annealdb.storage.shard;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.read.IndexedNames;
+import io.annealdb.storage.shard.read.LocalView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * The names in several shards of one database. The shards share one series index, which is read
+ * once: each contributes only the numbers of its series, and one at rest is not opened for that.
+ */
+public final class MergedNames extends IndexedNames {
+    private final SeriesIndex index;
+    private final List<HeldShard> shards;
+    private final Runnable progress;
+
+    /**
+     * @param shards at least one
+     * @param progress called before each shard; ends the work by throwing
+     * @throws IOException if they are not of one database
+     */
+    public static MergedNames of(List<HeldShard> shards, Runnable progress) throws IOException {
+        SeriesIndex index = shards.get(0).index();
+        for (HeldShard shard : shards) {
+            if (shard.index() != index) {
+                throw new IOException(shard + " is of another database than " + shards.get(0));
+            }
+        }
+        return new MergedNames(index, shards, progress);
+    }
+
+    private MergedNames(SeriesIndex index, List<HeldShard> shards, Runnable progress) {
+        super(index);
+        this.index = index;
+        this.shards = List.copyOf(shards);
+        this.progress = progress;
+    }
+
+    @Override
+    public RoaringBitmap visible(SeriesPredicate predicate) {
+        RoaringBitmap visible = new RoaringBitmap();
+        for (HeldShard shard : shards) {
+            progress.run();
+            visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
+        }
+        // Selected last: opening a shard may add series to the index.
+        visible.and(index.select(predicate));
+        return visible;
+    }
+
+    /** All visible series that match, and perhaps others. */
+    private static RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
+        try (LocalView view = view(shard)) {
+            return view.hasDeletes() ? view.visible(predicate) : view.held();
+        }
+    }
+
+    @Override
+    public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
+            SeriesPredicate predicate) {
+        boolean byName = isOfMeasurements(predicate);
+        List<String> names = byName ? List.copyOf(measurements(predicate)) : List.of();
+        Map<String, Map<String, Set<FieldType>>> all = new HashMap<>();
+        BiConsumer<String, Map<String, Set<FieldType>>> add =
+                (name, fields) -> all.merge(name, fields, FieldType::union);
+        for (HeldShard shard : shards) {
+            progress.run();
+            try (LocalView view = view(shard)) {
+                if (byName && !view.hasDeletes()) {
+                    names.forEach(name -> add.accept(name, view.fields(name)));
+                } else {
+                    view.fieldsByMeasurement(predicate).forEach(add);
+                }
+            }
+        }
+        return new TreeMap<>(all);
+    }
+
+    /** Whether it matches all series of a measurement or none. */
+    private static boolean isOfMeasurements(SeriesPredicate predicate) {
+        return predicate instanceof SeriesPredicate.Every
+                || predicate instanceof SeriesPredicate.MeasurementIs
+                || predicate instanceof SeriesPredicate.MeasurementMatches;
+    }
+
+    private static LocalView view(HeldShard shard) {
+        try {
+            return shard.view();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.KeySort;
+import io.annealdb.points.NameSource;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSketch;
+import io.annealdb.points.TagValue;
+import io.annealdb.storage.index.SeriesIndex;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.roaringbitmap.RoaringBitmap;
+
+/** Names as the series index of a database has them, of the series that are visible. */
+public abstract class IndexedNames implements NameSource {
+    private final SeriesIndex index;
+
+    protected IndexedNames(SeriesIndex index) {
+        this.index = index;
+    }
+
+    /** Numbers of the series that match and have a visible point; the caller's own. */
+    public abstract RoaringBitmap visible(SeriesPredicate predicate);
+
+    @Override
+    public SortedSet<String> measurements(SeriesPredicate predicate) {
+        return index.measurements(visible(predicate));
+    }
+
+    @Override
+    public Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted) {
+        Page.Builder<SeriesKey> page =
+                new Page.Builder<>(wanted, keys -> KeySort.sorted(keys, SeriesKey::bytes));
+        index.forEachKey(
+                visible(predicate),
+                wanted.after(),
+                (key, id) -> {
+                    page.add(key);
+                    return !page.isLeftOut(key);
+                });
+        return page.build();
+    }
+
+    @Override
+    public SeriesSketch count(SeriesPredicate predicate, boolean alone) {
+        RoaringBitmap found = visible(predicate);
+        if (alone) {
+            return new SeriesSketch(found.getLongCardinality());
+        }
+        SeriesSketch sketch = new SeriesSketch();
+        index.forEachKey(found, (key, id) -> sketch.add(key));
+        return sketch;
+    }
+
+    @Override
+    public SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate predicate) {
+        return index.tagKeys(visible(predicate));
+    }
+
+    @Override
+    public Page<TagValue> tagValues(
+            SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
+        return index.tagValues(visible(predicate), keys, wanted);
+    }
+}

@@ -1,0 +1,131 @@
+package io.annealdb.storage.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.annealdb.points.NameSource;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardId;
+import io.annealdb.points.Stamp;
+import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.disk.MemoryDirectory;
+import io.annealdb.storage.engine.LocalEngine;
+import io.annealdb.storage.testing.RandomRows;
+import io.annealdb.storage.testing.StepScheduler;
+import io.annealdb.storage.testing.TestEngine;
+import io.annealdb.storage.testing.TestOptions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Several shards together have the names that each has, and no others. */
+class MergedNamesTest {
+    private static final List<ShardId> IDS =
+            List.of(new ShardId(1), new ShardId(2), new ShardId(3));
+    private static final SeriesPredicate EVERY = new SeriesPredicate.Every();
+    private static final Set<String> TAGS = Set.of("host", "zone");
+
+    private final Random random = new Random(1);
+    private final RandomRows source = new RandomRows(random);
+    private LocalEngine engine;
+
+    @BeforeEach
+    void open() throws IOException {
+        engine =
+                TestEngine.open(
+                        new MemoryDirectory(), new TestOptions().build(), new StepScheduler());
+    }
+
+    private HeldShard shard(ShardId id) throws IOException {
+        return (HeldShard) engine.openOrCreate(TestEngine.spec(id.value()));
+    }
+
+    private NameSource merged() throws IOException {
+        return engine.names(IDS, () -> {});
+    }
+
+    private <T> Set<T> union(Function<NameSource, Collection<T>> names) throws IOException {
+        Set<T> all = new HashSet<>();
+        for (ShardId id : IDS) {
+            try (ShardView view = shard(id).view()) {
+                all.addAll(names.apply(view));
+            }
+        }
+        return all;
+    }
+
+    private <T> void assertUnion(Function<NameSource, Collection<T>> names) throws IOException {
+        assertThat(names.apply(merged())).containsExactlyInAnyOrderElementsOf(union(names));
+    }
+
+    private static List<String> fields(NameSource names, SeriesPredicate where) {
+        List<String> all = new ArrayList<>();
+        names.fieldsByMeasurement(where)
+                .forEach(
+                        (name, fields) ->
+                                fields.forEach(
+                                        (field, types) ->
+                                                types.forEach(
+                                                        type -> all.add(name + field + type))));
+        return all;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void whateverWasWrittenDeletedFlushedOrClosed(long seed) throws IOException {
+        random.setSeed(seed);
+        for (ShardId id : IDS) {
+            shard(id);
+        }
+        for (int step = 0; step < 30; step++) {
+            HeldShard shard = shard(IDS.get(random.nextInt(IDS.size())));
+            switch (random.nextInt(5)) {
+                case 0, 1 -> shard.store(source.scattered(2, source.nextStamp(), true));
+                case 2 -> shard.store(source.delete(source.nextStamp()));
+                default -> shard.flush();
+            }
+            for (SeriesPredicate where : List.of(EVERY, source.delete(Stamp.NONE).series())) {
+                shard.rest();
+                assertUnion(names -> names.series(where, Page.Wanted.all()).names());
+                assertUnion(names -> names.measurements(where));
+                assertUnion(names -> names.tagValues(where, TAGS, Page.Wanted.all()).names());
+                assertUnion(names -> fields(names, where));
+                assertThat(merged().count(where, true).exact())
+                        .isEqualTo(merged().series(where, Page.Wanted.all()).names().size());
+            }
+        }
+    }
+
+    @Test
+    void aShardAtRestIsNotOpenedForItsSeries() throws IOException {
+        for (ShardId id : IDS) {
+            shard(id).store(source.scattered(20, source.nextStamp(), false));
+            shard(id).flush();
+        }
+        Set<String> expected = union(names -> names.measurements(EVERY));
+        for (ShardId id : IDS) {
+            assertThat(shard(id).rest()).isTrue();
+        }
+        assertThat(merged().measurements(EVERY)).isNotEmpty().isEqualTo(expected);
+        assertThat(shard(IDS.get(0)).isOpen()).isFalse();
+    }
+
+    @Test
+    void shardsOfTwoDatabasesAreNotMerged() throws IOException {
+        shard(IDS.get(0));
+        engine.openOrCreate(new ShardSpec(IDS.get(1), "other", "autogen", TestEngine.GRID));
+        assertThatThrownBy(() -> engine.names(IDS.subList(0, 2), () -> {}))
+                .hasMessageContaining("another database");
+    }
+}

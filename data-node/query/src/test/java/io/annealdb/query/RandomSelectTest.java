@@ -80,9 +80,14 @@ class RandomSelectTest {
     private static List<Point> points(Random random) {
         List<Point> points = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        int count = 1 + random.nextInt(60);
+        // Many groups too: the arrays of an aggregate grow when the ninth comes.
+        boolean many = random.nextInt(4) == 0;
+        int count = 1 + random.nextInt(many ? 120 : 60);
         for (int n = 0; n < count; n++) {
-            String host = List.of("", "a", "b", "c", "cc").get(random.nextInt(5));
+            String host =
+                    many
+                            ? "d" + random.nextInt(40) + "x"
+                            : List.of("", "a", "b", "c", "cc").get(random.nextInt(5));
             long time = random.nextInt(100) * 10L;
             Double f = random.nextInt(4) == 0 ? null : (double) (random.nextInt(15) - 4);
             Long i = random.nextInt(3) == 0 ? null : (long) (random.nextInt(9) - 3);

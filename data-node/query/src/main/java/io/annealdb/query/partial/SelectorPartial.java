@@ -186,7 +186,7 @@ final class SelectorPartial implements PortablePartial {
             return false;
         }
         // When the extreme came is not known: so a run that may hold it is read.
-        return !ownTime || !extreme || any[slot] && !isBetter(slot, run, column);
+        return !ownTime || !extreme || any(slot) && !isBetter(slot, run, column);
     }
 
     private boolean isBetter(int slot, SeriesSummary run, SeriesSummary.Column column) {

@@ -37,8 +37,8 @@ final class NamePostings implements Names {
     private RoaringBitmap[] shared = new RoaringBitmap[1];
     private int sharedCount;
 
-    /** How many names there are. */
-    int size() {
+    @Override
+    public int size() {
         return count;
     }
 

@@ -11,6 +11,7 @@ import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -27,6 +29,9 @@ import org.roaringbitmap.RoaringBitmap;
  * those about files, which may take long, under none.
  */
 final class SeriesCatalog {
+    /** Reading the key of a series costs about as much as passing over so many names. */
+    private static final int KEY_COST = 32;
+
     private final Object lock;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
@@ -131,7 +136,10 @@ final class SeriesCatalog {
             Predicate<String> wanted,
             MeasurementVisitor visitor) {
         Names measurements = set.measurements();
-        measurements.forEach(
+        forEachName(
+                set,
+                measurements,
+                SeriesKey::measurement,
                 some,
                 null,
                 name -> {
@@ -142,19 +150,50 @@ final class SeriesCatalog {
                 });
     }
 
+    /**
+     * As {@link Names#forEach}; where the series are few and the names many, out of their keys.
+     *
+     * @param nameOf null for a series that has none
+     */
+    private static void forEachName(
+            SeriesSet set,
+            Names names,
+            Function<SeriesKey, String> nameOf,
+            RoaringBitmap some,
+            String after,
+            Names.Visitor visitor) {
+        if (RoaringBitmap.andCardinality(some, set.numbers()) >= names.size() / KEY_COST) {
+            names.forEach(some, after, visitor);
+            return;
+        }
+        Set<String> found = new HashSet<>();
+        set.forEach(
+                some,
+                null,
+                (key, number) -> {
+                    String name = nameOf.apply(key);
+                    if (name != null && found.add(name)) {
+                        visitor.name(name);
+                    }
+                    return true;
+                });
+    }
+
     /** The measurements of some series. */
     SortedSet<String> measurements(RoaringBitmap some) {
         SortedSet<String> found = new TreeSet<>();
         forEachSet(
                 set ->
-                        set.measurements()
-                                .forEach(
-                                        some,
-                                        null,
-                                        name -> {
-                                            found.add(name);
-                                            return true;
-                                        }));
+                        forEachName(
+                                set,
+                                set.measurements(),
+                                SeriesKey::measurement,
+                                some,
+                                null,
+                                name -> {
+                                    found.add(name);
+                                    return true;
+                                }));
         return found;
     }
 
@@ -192,15 +231,17 @@ final class SeriesCatalog {
             Page.Builder<TagValue> page) {
         int order = after == null ? -1 : after.compareTag(measurement, key);
         if (order <= 0 && !page.isLeftOut(new TagValue(measurement, key, ""))) {
-            set.values(key)
-                    .forEach(
-                            members,
-                            order == 0 ? after.value() : null,
-                            value -> {
-                                TagValue next = new TagValue(measurement, key, value);
-                                page.add(next);
-                                return !page.isLeftOut(next);
-                            });
+            forEachName(
+                    set,
+                    set.values(key),
+                    series -> series.tags().get(key),
+                    members,
+                    order == 0 ? after.value() : null,
+                    value -> {
+                        TagValue next = new TagValue(measurement, key, value);
+                        page.add(next);
+                        return !page.isLeftOut(next);
+                    });
         }
     }
 }

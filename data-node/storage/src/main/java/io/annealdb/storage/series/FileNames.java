@@ -14,6 +14,12 @@ final class FileNames implements Names {
      */
     private static final char PAIRED = Character.MIN_SURROGATE;
 
+    /** Names in a chunk of the table, about, where each is of one series. */
+    private static final int CHUNK_NAMES = 64;
+
+    /** Above every byte of UTF-8. */
+    private static final byte[] AFTER_ALL = {(byte) 0xFF};
+
     private final SortedTable table;
     private final byte[] start;
     private final Supplier<RoaringBitmap> all;
@@ -35,6 +41,13 @@ final class FileNames implements Names {
             Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
         }
         return found;
+    }
+
+    @Override
+    public int size() {
+        byte[] end = Terms.named(start, AFTER_ALL);
+        int first = table.chunkOf(start, start.length, 0);
+        return (table.chunkOf(end, end.length, first) - first) * CHUNK_NAMES;
     }
 
     @Override

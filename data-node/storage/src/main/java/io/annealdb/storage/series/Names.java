@@ -5,6 +5,9 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** Texts, and which series have each: the measurements, or the values of a tag. */
 public interface Names {
+    /** How many names there are, about. */
+    int size();
+
     /** The series that have a name; a bitmap of the caller's own. */
     RoaringBitmap of(String name);
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Keys keep their numbers, wherever they lie, and are found by what their names say. */
@@ -319,6 +320,24 @@ class SeriesIndexTest {
             index.forEachKey(some, (key, number) -> assertThat(told.add(key)).isTrue());
             assertThat(told).isEqualTo(keys);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 10_000})
+    void namesOfFewSeriesAmongManyAreReadFromTheirKeys(int inMemory) throws IOException {
+        newestMax = inMemory;
+        SeriesIndex index = open(new SimulatedDirectory(new Random(1)));
+        number(index, 0, 4_000);
+        int untagged = index.idOf(SeriesKey.ofCanonical("m0"));
+        RoaringBitmap some = RoaringBitmap.bitmapOf(7, 14, 3_001, untagged);
+        assertThat(index.tagValues(some, Set.of("host"), Page.Wanted.all()).names())
+                .containsExactly(
+                        new TagValue("m0", "host", "h14"),
+                        new TagValue("m0", "host", "h7"),
+                        new TagValue("m5", "host", "h3001"));
+        Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
+        assertThat(index.tagValues(some, Set.of("host"), second))
+                .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
     }
 
     @Test

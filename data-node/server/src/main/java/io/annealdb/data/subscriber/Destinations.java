@@ -10,14 +10,15 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 
 /** Makes destinations of the URLs of subscriptions. */
 final class Destinations {
-    private final HttpClient client;
+    private final Supplier<HttpClient> client;
     private final Duration timeout;
 
-    Destinations(HttpClient client, Duration timeout) {
+    Destinations(Supplier<HttpClient> client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
     }
@@ -38,7 +39,7 @@ final class Destinations {
         }
         String address = scheme + "://" + host + ":" + port;
         return new HttpDestination(
-                client,
+                client.get(),
                 URI.create(address + pathAndQuery(subscription, parts.group("rest"))),
                 Optional.ofNullable(parts.group("user")).map(Destinations::basic),
                 timeout);

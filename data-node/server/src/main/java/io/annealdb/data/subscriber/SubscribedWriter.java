@@ -1,6 +1,7 @@
 package io.annealdb.data.subscriber;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.base.Suppliers;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.tls.Trust;
 import io.annealdb.data.write.Consistency;
@@ -16,6 +17,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -44,23 +46,28 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
         this.cluster = cluster;
         this.settings = settings;
         this.counters = ForwardingCounters.in(metrics);
-        this.destinations =
-                new Destinations(
-                        HttpClient.newBuilder()
-                                .version(HttpClient.Version.HTTP_1_1)
-                                .connectTimeout(settings.httpTimeout())
-                                .sslContext(trust(settings))
-                                .build(),
-                        settings.httpTimeout());
+        Supplier<SSLContext> trust = trust(settings);
+        // Made for the first subscription: a client has a thread, and reads the JDK's certificates.
+        Supplier<HttpClient> client =
+                Suppliers.memoize(
+                        () ->
+                                HttpClient.newBuilder()
+                                        .version(HttpClient.Version.HTTP_1_1)
+                                        .connectTimeout(settings.httpTimeout())
+                                        .sslContext(trust.get())
+                                        .build());
+        this.destinations = new Destinations(client, settings.httpTimeout());
     }
 
-    private static SSLContext trust(SubscriberSettings settings) throws IOException {
+    /** A file of certificates is read at once, so that an error in it stops the start. */
+    private static Supplier<SSLContext> trust(SubscriberSettings settings) throws IOException {
         if (settings.insecureSkipVerify()) {
-            return Trust.anybody();
+            return Trust::anybody;
         }
-        return settings.caCerts().isEmpty()
-                ? Trust.usual()
-                : Trust.authorities(Path.of(settings.caCerts()));
+        if (settings.caCerts().isEmpty()) {
+            return Trust::usual;
+        }
+        return Suppliers.ofInstance(Trust.authorities(Path.of(settings.caCerts())));
     }
 
     @Override

@@ -7,6 +7,7 @@
   <name>AnnealDB storage engine</name>
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-points</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>net.openhft</groupId><artifactId>chronicle-map</artifactId></dependency>
     <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

@@ -68,7 +68,9 @@ public final class BlockFile extends PinnedFile {
     private final FileSummary summary;
     private final SeriesNumbering numbering;
     private final Shape[] shapes;
-    private final Map<String, Set<Shape.Column>> measurements;
+
+    /** The section as it is: decoded it would take twenty times as much, in each open file. */
+    private final byte[] measurements;
 
     /** Where the blocks lie; null until somebody asks, in a file of very many series. */
     private volatile BlockIndex index;
@@ -103,7 +105,8 @@ public final class BlockFile extends PinnedFile {
         } else {
             shapes = BlockIndex.shapes(section(Sections.INDEX));
         }
-        this.measurements = BlockIndex.measurements(section(Sections.MEASUREMENTS), shapes);
+        this.measurements = section(Sections.MEASUREMENTS);
+        measurements(); // a file whose section is malformed is not opened
     }
 
     private BlockIndex readIndex(byte[] section) throws IOException {
@@ -335,9 +338,9 @@ public final class BlockFile extends PinnedFile {
         return index().numbers;
     }
 
-    /** Fields of each measurement. */
+    /** Fields of each measurement; decoded for each call. */
     public Map<String, Set<Shape.Column>> measurements() {
-        return measurements;
+        return BlockIndex.measurements(measurements, shapes);
     }
 
     /** The sums of the file's own values. */

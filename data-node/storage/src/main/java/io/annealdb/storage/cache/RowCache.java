@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Rows in memory, appended only. A row is a stretch of longs in a chunk:
@@ -40,6 +41,10 @@ public final class RowCache {
     private static final int TEXT_BYTES = 24;
 
     private final Map<SeriesKey, CachedSeries> series = new ConcurrentHashMap<>();
+
+    /** Of the series when somebody asked last; none ever leaves. */
+    private volatile RoaringBitmap ids = new RoaringBitmap();
+
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
     private final List<Shape> shapes = Collections.synchronizedList(new ArrayList<>());
 
@@ -217,6 +222,19 @@ public final class RowCache {
     /** Every series of which there may be a row; those that come meanwhile may be left out. */
     public void forEachSeries(Consumer<CachedSeries> visitor) {
         series.values().forEach(visitor);
+    }
+
+    /** The numbers of its series; shared, not to be changed. */
+    public RoaringBitmap ids() {
+        RoaringBitmap known = ids;
+        if (known.getCardinality() < series.size()) {
+            RoaringBitmap all = new RoaringBitmap();
+            forEachSeries(each -> all.add(each.id()));
+            all.runOptimize();
+            ids = all;
+            return all;
+        }
+        return known;
     }
 
     /** As {@link #forEachSeries}, in the order of their keys. */

@@ -18,6 +18,7 @@ import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.MergedNames;
+import io.annealdb.storage.shard.state.FieldInterner;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.Closeable;
 import java.io.IOException;
@@ -56,6 +57,9 @@ public final class LocalEngine implements Engine {
 
     /** So a minute passes until a shard rests that nobody uses. */
     private static final int CALLS_BEFORE_REST = 15;
+
+    /** So many times as many shards as should be open may stay so while they are in use. */
+    private static final int IN_USE_FACTOR = 4;
 
     /** A stop is to be over soon, however many shards there are. */
     private static final Duration FLUSHED_AT_STOP = Duration.ofSeconds(8);
@@ -181,7 +185,15 @@ public final class LocalEngine implements Engine {
                 DatabaseStore.open(root, name, options, seriesHeap, clock, scheduler, metrics);
         ShardServices services =
                 new ShardServices(
-                        root, options, scheduler, metrics, store.index(), journal, syncs, owner);
+                        root,
+                        options,
+                        scheduler,
+                        metrics,
+                        store.index(),
+                        new FieldInterner(),
+                        journal,
+                        syncs,
+                        owner);
         return new Databases.Database(store, services, owner.opener(store));
     }
 
@@ -222,12 +234,19 @@ public final class LocalEngine implements Engine {
     }
 
     /** Files of shards that nobody uses are closed, sooner if very many are open. */
-    private void letRest() {
-        int calls = open.size() > options.openShardsMax() ? 0 : CALLS_BEFORE_REST;
+    void letRest() {
         for (HeldShard shard : shards.all()) {
-            shard.restUnlessUsed(calls);
+            shard.restUnlessUsed(callsBeforeRest());
         }
         coldMerges.look();
+    }
+
+    /** Only the excess is closed early, and what queries keep reading only if there is far more. */
+    private int callsBeforeRest() {
+        if (open.size() <= options.openShardsMax()) {
+            return CALLS_BEFORE_REST;
+        }
+        return open.size() <= (long) IN_USE_FACTOR * options.openShardsMax() ? 1 : 0;
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class ShardOpening {
                 new ShardFiles(directory, dataFolder, manifest, List.of()),
                 log,
                 deletes,
-                new FieldTypes(),
+                new FieldTypes(services.fields()),
                 keeper,
                 condition,
                 hasFolders);
@@ -190,7 +190,7 @@ public final class ShardOpening {
             remaining.replace(directory, dataFolder);
         }
         foundFiles.sweep(remaining);
-        FieldTypes types = new FieldTypes();
+        FieldTypes types = new FieldTypes(services.fields());
         deletes.deletes().forEach(delete -> types.take(delete, false));
         opened.forEach(types::addAll);
         List<Rows> replayed = new ArrayList<>();

@@ -22,6 +22,7 @@ import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -112,6 +113,27 @@ class ManyShardsTest {
             shard.restUnlessUsed(2);
         }
         assertThat(shard.isOpen()).isFalse();
+    }
+
+    @Test
+    void ofTooManyOpenShardsOnlyTheUnusedExcessIsClosed() throws IOException {
+        LocalEngine engine =
+                TestEngine.open(disk, new TestOptions().manyShards(0, 3).build(), scheduler);
+        List<HeldShard> shards = new ArrayList<>();
+        for (ShardSpec spec : specs().subList(0, 5)) {
+            HeldShard shard = (HeldShard) engine.openOrCreate(spec);
+            shard.store(rows.mixed(3));
+            shard.flush();
+            shards.add(shard);
+        }
+        scheduler.runAll();
+        for (int round = 0; round < 3; round++) {
+            shards.get(0).view().close();
+            engine.letRest();
+        }
+        assertThat(shards)
+                .extracting(HeldShard::isOpen)
+                .containsExactly(true, false, false, true, true);
     }
 
     @Test

@@ -3,8 +3,11 @@ package io.annealdb.storage.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -119,6 +123,33 @@ class MergedNamesTest {
         }
         assertThat(merged().measurements(EVERY)).isNotEmpty().isEqualTo(expected);
         assertThat(shard(IDS.get(0)).isOpen()).isFalse();
+    }
+
+    @Test
+    void shardsShareEqualFieldsAndAViewKeepsThoseItHad() throws IOException {
+        shard(IDS.get(0)).store(row("a"));
+        shard(IDS.get(1)).store(row("a"));
+        try (ShardView first = shard(IDS.get(0)).view();
+                ShardView second = shard(IDS.get(1)).view()) {
+            assertThat(first.fields("m")).isSameAs(second.fields("m"));
+            shard(IDS.get(0)).store(row("b"));
+            assertThat(first.fields("m")).containsOnlyKeys("a");
+        }
+        try (ShardView first = shard(IDS.get(0)).view();
+                ShardView second = shard(IDS.get(1)).view()) {
+            assertThat(first.fields("m")).containsOnlyKeys("a", "b");
+            assertThat(second.fields("m")).containsOnlyKeys("a");
+        }
+    }
+
+    private Rows row(String field) {
+        Rows.Builder rows = Rows.builder();
+        rows.add(
+                SeriesKey.ofCanonical("m"),
+                1,
+                source.nextStamp(),
+                Map.of(field, new FieldValue.IntegerValue(1)));
+        return rows.build();
     }
 
     @Test

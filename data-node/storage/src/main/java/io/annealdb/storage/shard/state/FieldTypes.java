@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,13 @@ import java.util.TreeMap;
  * DELETE, but not DROP MEASUREMENT. Guarded by the shard's lock.
  */
 public final class FieldTypes {
-    private final Map<String, Map<String, EnumSet<FieldType>>> measurements = new HashMap<>();
+    private final FieldInterner interner;
+
+    /** Copied before it is changed if a view has it. The sets of types never change. */
+    private Map<String, Map<String, Set<FieldType>>> measurements = new HashMap<>();
+
+    /** Measurements whose fields are in a map of their own; those of the others are interned. */
+    private Set<String> changed = new HashSet<>();
 
     /** When each measurement was dropped last: what was written before has no say any more. */
     private final Map<String, Stamp> dropped = new HashMap<>();
@@ -33,16 +40,21 @@ public final class FieldTypes {
     /** What was added since a renewal began; null if none is under way. */
     private FieldTypes since;
 
+    public FieldTypes(FieldInterner interner) {
+        this.interner = interner;
+    }
+
     /** A rewriting of all files begins, which may leave out all values of some type. */
     public void beginRenewal() {
-        since = new FieldTypes();
+        since = new FieldTypes(interner);
     }
 
     /** The rewriting has ended: left are the types of its files, and what was added meanwhile. */
     public void renew(List<ShardFile> files) {
         FieldTypes added = since;
         since = null;
-        measurements.clear();
+        measurements = new HashMap<>();
+        changed.clear();
         known = null;
         files.forEach(this::addAll);
         added.measurements.forEach(
@@ -72,8 +84,9 @@ public final class FieldTypes {
     }
 
     private void forget(String measurement) {
+        beginChange();
         measurements.remove(measurement);
-        known = null;
+        changed.remove(measurement);
         if (since != null) {
             since.forget(measurement);
         }
@@ -89,6 +102,7 @@ public final class FieldTypes {
                                 add(measurement, columns);
                             }
                         });
+        intern();
     }
 
     private boolean isDropped(String measurement, Stamp last) {
@@ -100,14 +114,37 @@ public final class FieldTypes {
         if (since != null) {
             since.add(measurement, columns);
         }
-        Map<String, EnumSet<FieldType>> fields =
-                measurements.computeIfAbsent(measurement, name -> new HashMap<>());
         for (Shape.Column column : columns) {
-            boolean isNew =
-                    fields.computeIfAbsent(column.name(), name -> EnumSet.noneOf(FieldType.class))
-                            .add(column.type());
-            known = isNew ? null : known;
+            Set<FieldType> types = types(measurement, column.name());
+            if (types == null || !types.contains(column.type())) {
+                Set<FieldType> more = EnumSet.of(column.type());
+                more.addAll(types == null ? Set.of() : types);
+                changing(measurement).put(column.name(), more);
+            }
         }
+    }
+
+    private void beginChange() {
+        if (known != null) {
+            measurements = new HashMap<>(measurements);
+            known = null;
+        }
+    }
+
+    /** The fields of a measurement, in a map that may be changed. */
+    private Map<String, Set<FieldType>> changing(String measurement) {
+        if (!changed.contains(measurement)) {
+            beginChange();
+            String name = interner.measurement(measurement);
+            changed.add(name);
+            measurements.put(name, new TreeMap<>(measurements.getOrDefault(name, Map.of())));
+        }
+        return measurements.get(measurement);
+    }
+
+    private void intern() {
+        changed.forEach(name -> measurements.put(name, interner.fields(measurements.get(name))));
+        changed = new HashSet<>();
     }
 
     /** Enters what a batch brings, conflicting or not. */
@@ -123,12 +160,14 @@ public final class FieldTypes {
     /** Rows that have a field under another type than the shard, or an earlier row, has it. */
     public List<RefusedRow> conflicts(Rows rows, BatchMeasurements of) {
         Map<Integer, RefusedRow> byPair = new HashMap<>();
-        FieldTypes added = new FieldTypes();
+        FieldTypes added = new FieldTypes(interner);
         for (int row : of.firstRows()) {
             String measurement = of.name(rows, row);
             RefusedRow found = conflict(row, measurement, rows.shape(row), added);
             if (found == null) {
-                added.add(measurement, rows.shape(row).columns());
+                if (!hasAll(measurement, rows.shape(row))) {
+                    added.add(measurement, rows.shape(row).columns());
+                }
             } else {
                 byPair.put(of.pair(rows, row), found);
             }
@@ -143,6 +182,16 @@ public final class FieldTypes {
         return conflicts;
     }
 
+    private boolean hasAll(String measurement, Shape shape) {
+        Map<String, Set<FieldType>> fields = measurements.getOrDefault(measurement, Map.of());
+        for (Shape.Column column : shape.columns()) {
+            if (!fields.containsKey(column.name())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The rows that are not in conflict. */
     public static Rows without(Rows rows, List<RefusedRow> conflicts) {
         if (conflicts.isEmpty()) {
@@ -155,7 +204,7 @@ public final class FieldTypes {
 
     private RefusedRow conflict(int row, String measurement, Shape shape, FieldTypes added) {
         for (Shape.Column column : shape.columns()) {
-            EnumSet<FieldType> types = types(measurement, column.name());
+            Set<FieldType> types = types(measurement, column.name());
             if (types == null) {
                 types = added.types(measurement, column.name());
             }
@@ -171,22 +220,16 @@ public final class FieldTypes {
         return null;
     }
 
-    private EnumSet<FieldType> types(String measurement, String field) {
-        Map<String, EnumSet<FieldType>> fields = measurements.get(measurement);
+    private Set<FieldType> types(String measurement, String field) {
+        Map<String, Set<FieldType>> fields = measurements.get(measurement);
         return fields == null ? null : fields.get(field);
     }
 
     /** All types as they are, for views; not to be changed. */
     public Map<String, Map<String, Set<FieldType>>> snapshot() {
         if (known == null) {
-            Map<String, Map<String, Set<FieldType>>> copy = new HashMap<>();
-            measurements.forEach(
-                    (measurement, fields) -> {
-                        Map<String, Set<FieldType>> of = new TreeMap<>();
-                        fields.forEach((field, types) -> of.put(field, EnumSet.copyOf(types)));
-                        copy.put(measurement, Collections.unmodifiableMap(of));
-                    });
-            known = copy;
+            intern();
+            known = Collections.unmodifiableMap(measurements);
         }
         return known;
     }

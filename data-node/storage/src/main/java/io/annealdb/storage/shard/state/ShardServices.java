@@ -20,6 +20,7 @@ public record ShardServices(
         Scheduler scheduler,
         StorageMetrics metrics,
         SeriesIndex index,
+        FieldInterner fields,
         Journal journal,
         RecordFile.SyncObserver syncs,
         Owner owner) {

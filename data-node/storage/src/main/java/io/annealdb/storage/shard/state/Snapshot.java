@@ -78,7 +78,7 @@ public record Snapshot(
             ids.or(file.file().ids());
         }
         for (Part part : caches()) {
-            part.cache().forEachSeries(series -> ids.add(series.id()));
+            ids.or(part.cache().ids());
         }
         return ids;
     }

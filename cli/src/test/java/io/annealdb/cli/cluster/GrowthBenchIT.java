@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * How costs grow with series, measurements, weeks and nodes: each set at one size and at ten times
  * of it, in a cluster of real processes. Printed are the load, what data-1 takes in memory, how
- * long it needs to answer again after kill -9, and the fastest of three times for each query. One
+ * long it needs to answer again after kill -9, and the fastest of five times for each query. One
  * set: {@code -Dgrowth=pods}.
  */
 @Tag("bench")
@@ -21,7 +21,7 @@ class GrowthBenchIT {
     private static final long WEEK = 7L * 24 * 3600 * 1_000_000_000;
     private static final long T0 = 1_700_000_000_000_000_000L;
     private static final int LINES = 10_000;
-    private static final int TIMES = 3;
+    private static final int TIMES = 5;
 
     private static final List<String> QUERIES =
             List.of(
@@ -29,9 +29,11 @@ class GrowthBenchIT {
                     "SHOW MEASUREMENTS",
                     "SHOW FIELD KEYS",
                     "SHOW TAG VALUES WITH KEY = pod LIMIT 3",
-                    "SELECT v FROM m1 WHERE pod = 'p1'",
+                    "SELECT v FROM m1 WHERE pod = 'p0'",
                     "SELECT mean(v) FROM m1 GROUP BY host",
-                    "SELECT last(v) FROM /m1.*/");
+                    "SELECT last(v) FROM /m1.*/",
+                    "SELECT v FROM /m1.*/ WHERE pod = 'p0'",
+                    "SHOW TAG VALUES WITH KEY = pod WHERE host = 'h0'");
 
     @TempDir Path dir;
 
@@ -45,8 +47,10 @@ class GrowthBenchIT {
         "pods, 1, 1, 1, 1000000, 1",
         "prometheus, 1, 1, 500, 1, 52",
         "prometheus, 1, 1, 5000, 1, 52",
+        "prometheus, 1, 1, 500, 1, 520",
         "cluster, 3, 1, 500, 1, 52",
-        "cluster, 3, 3, 500, 1, 52",
+        "cluster, 3, 1, 500, 1, 520",
+        "cluster, 4, 2, 500, 1, 52",
         "cluster, 3, 3, 5000, 1, 52",
     })
     void measure(String set, int nodes, int copies, int measurements, int series, int weeks)

@@ -13,6 +13,9 @@ import java.util.Optional;
 final class ShortReads {
     private static final int SERIES_MAX = 256;
 
+    /** A scan of no more rows of each series ends early, however many blocks there are. */
+    private static final int LIMIT_MAX = 100;
+
     private static final int SCAN_BLOCKS_MAX = 32;
     private static final int SCAN_CACHED_ROWS_MAX = 10_000;
     private static final int SCAN_BYTES_MAX = 512 << 10;
@@ -28,7 +31,7 @@ final class ShortReads {
         if (!allowance.isLeft() || !copy.hasAtMost(scan.series(), SERIES_MAX)) {
             return Optional.empty();
         }
-        if (scan.rowsMax() > 1) {
+        if (scan.rowsMax() > LIMIT_MAX) {
             ScanCost cost = copy.cost(scan.series(), scan.minTime(), scan.maxTime());
             if (!isWithin(cost, SCAN_BLOCKS_MAX, SCAN_CACHED_ROWS_MAX)) {
                 return Optional.empty();

@@ -140,6 +140,7 @@ class QueryMemoryTest {
                 "SELECT last(f), count(s) FROM m WHERE h =~ /^h1?[0-4]$/ AND time < 1700"
                         + " GROUP BY h, time(1ns) fill(none) ORDER BY time DESC",
                 "SELECT count(f) FROM m GROUP BY time(1ns) fill(none)",
+                "SELECT f, g FROM m, other1 WHERE time > 7 AND h = 'h0'",
                 "SELECT mean(f), last(s) FROM m GROUP BY time(1ns) fill(none) ORDER BY time DESC",
                 "SELECT mean(f) FROM m WHERE time < 1700 GROUP BY time(1ns) fill(linear)",
                 "SELECT max(f) FROM m WHERE time < 1700 GROUP BY time(1ns) fill(previous)"

@@ -165,7 +165,9 @@ public final class GroupHeads implements Iterator<GroupKey> {
                     boolean inVain = rest != null || bytes > bytesMax;
                     if (from == null
                             && (rowsSeen > ROWS_MANY * (runsSeen + LOOKED_AT)
-                                    || inVain && rowsSeen > ROWS_IN_VAIN_MAX * runsSeen)) {
+                                    || inVain
+                                            && (isWhole()
+                                                    || rowsSeen > ROWS_IN_VAIN_MAX * runsSeen))) {
                         heads = List.of();
                         held = new PackedRuns(columns);
                         context.room().close();
@@ -179,6 +181,11 @@ public final class GroupHeads implements Iterator<GroupKey> {
         }
         sort();
         return true;
+    }
+
+    /** Whether each group is all of a measurement: a large one is better read in time slices. */
+    private boolean isWhole() {
+        return tags.isEmpty() && first.rowsMax() == Long.MAX_VALUE;
     }
 
     private void take(SeriesColumns run, GroupKey from) {

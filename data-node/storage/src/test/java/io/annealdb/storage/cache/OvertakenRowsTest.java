@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Batches of several writers come out of order: what is sorted, and what stands above a stamp. */
@@ -97,17 +100,20 @@ class OvertakenRowsTest {
         Random random = new Random(7);
         fill(random, 2_000, 3); // more than the trail remembers
         CachedSeries series = cache.held(SERIES);
+        NavigableMap<Long, Stamp> highest = new TreeMap<>();
+        arrived.forEach(
+                row ->
+                        highest.merge(
+                                row.time(),
+                                row.stamp(),
+                                BinaryOperator.maxBy(Comparator.naturalOrder())));
         for (int round = 0; round < 2_000; round++) {
             Stamp stamp = stamp(995 + random.nextInt(2_020));
             long from = random.nextInt(50 * 2_005);
             long to = from + random.nextInt(3);
             boolean above =
-                    arrived.stream()
-                            .anyMatch(
-                                    row ->
-                                            row.time() >= from
-                                                    && row.time() <= to
-                                                    && row.stamp().compareTo(stamp) > 0);
+                    highest.subMap(from, true, to, true).values().stream()
+                            .anyMatch(each -> each.compareTo(stamp) > 0);
             assertThat(cache.holdsAbove(series, stamp, from, to))
                     .as("%s in [%d, %d]", stamp, from, to)
                     .isEqualTo(above);

@@ -30,14 +30,11 @@ public final class ModelShard {
     /** Where a value stands. */
     public record Place(SeriesKey series, long time, Shape.Column column)
             implements Comparable<Place> {
-        private static final Comparator<Place> ORDER =
-                Comparator.comparing(Place::series)
-                        .thenComparing(Place::time)
-                        .thenComparing(Place::column);
-
         @Override
         public int compareTo(Place other) {
-            return ORDER.compare(this, other);
+            int order = series.compareTo(other.series);
+            order = order != 0 ? order : Long.compare(time, other.time);
+            return order != 0 ? order : column.compareTo(other.column);
         }
     }
 
@@ -100,21 +97,16 @@ public final class ModelShard {
 
     /** Every value that shows, with its stamp. */
     public TreeMap<Place, Version> visible() {
-        TreeMap<Place, Version> visible = new TreeMap<>();
-        winners.forEach(
-                (place, version) -> {
-                    boolean hidden =
-                            deletes.stream()
-                                    .anyMatch(
-                                            delete ->
-                                                    delete.hides(
-                                                            place.series(),
-                                                            place.time(),
-                                                            version.stamp()));
-                    if (!hidden) {
-                        visible.put(place, version);
-                    }
-                });
+        TreeMap<Place, Version> visible = new TreeMap<>(winners); // sorted: copied in one pass
+        for (Delete delete : deletes) {
+            visible.entrySet()
+                    .removeIf(
+                            each ->
+                                    delete.hides(
+                                            each.getKey().series(),
+                                            each.getKey().time(),
+                                            each.getValue().stamp()));
+        }
         return visible;
     }
 

@@ -14,7 +14,6 @@ import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.SeriesGroups;
@@ -68,10 +67,8 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<GroupKey> begin() {
-        CompiledSelect select = bound.select();
-        long seriesMax = context.limits().maxSelectSeries();
         boolean storedValues = bound.calls().stream().anyMatch(CallSelect::readsStored);
-        boolean limited = seriesMax > 0 || select.seriesLimit() > 0 || select.seriesOffset() > 0;
+        boolean limited = limitsSeries();
         if (storedValues && !limited) {
             stored = GroupValues.together(bound, reads, groupsAscend(), shards, context);
             if (stored != null) {

@@ -70,6 +70,13 @@ abstract class SelectRun implements QueryResult {
      */
     protected abstract Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup);
 
+    /** Whether series are counted or sliced, also those that have no rows to show. */
+    protected final boolean limitsSeries() {
+        return context.limits().maxSelectSeries() > 0
+                || asked.select().seriesLimit() > 0
+                || asked.select().seriesOffset() > 0;
+    }
+
     /** Whether the answer is being read series by series already. */
     protected final boolean begun() {
         return given;

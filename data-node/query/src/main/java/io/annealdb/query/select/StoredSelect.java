@@ -70,7 +70,7 @@ final class StoredSelect extends SelectRun {
 
     @Override
     boolean isAsPlanned() {
-        if (reads.size() != 1 || isListed()) {
+        if (reads.size() != 1 || limitsSeries()) {
             return false;
         }
         fetched =
@@ -81,17 +81,10 @@ final class StoredSelect extends SelectRun {
         return fetched != null;
     }
 
-    /** Whether series count that have no rows to show. */
-    private boolean isListed() {
-        return context.limits().maxSelectSeries() > 0
-                || bound.select().seriesLimit() > 0
-                || bound.select().seriesOffset() > 0;
-    }
-
     @Override
     protected Iterator<GroupKey> begin() {
         CompiledSelect select = bound.select();
-        boolean listed = isListed();
+        boolean listed = limitsSeries();
         List<MeasurementRead> together = fetched;
         if (together == null) {
             together = MeasurementRead.together(reads);

@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The names in one shard, or in several together: of visible points alone. For one thread. */
 public interface NameSource {
@@ -35,4 +37,14 @@ public interface NameSource {
 
     /** The fields of each measurement, in the shards where it has a series that matches. */
     SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(SeriesPredicate predicate);
+
+    /**
+     * @param fields of one measurement
+     */
+    static SortedMap<String, Map<String, Set<FieldType>>> fieldsOf(
+            Set<String> measurements, Function<String, Map<String, Set<FieldType>>> fields) {
+        SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
+        measurements.forEach(name -> all.put(name, fields.apply(name)));
+        return all;
+    }
 }

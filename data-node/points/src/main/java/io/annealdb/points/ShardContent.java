@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What a copy of a shard holds, to be read: of visible points alone, merged by stamp, deletes
@@ -18,9 +17,7 @@ public interface ShardContent extends NameSource {
     @Override
     default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
             SeriesPredicate predicate) {
-        SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
-        measurements(predicate).forEach(name -> all.put(name, fields(name)));
-        return all;
+        return NameSource.fieldsOf(measurements(predicate), this::fields);
     }
 
     /** What a scan of so much time would read; reads nothing. */

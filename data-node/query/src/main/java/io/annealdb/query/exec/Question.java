@@ -22,11 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 
 /**
  * What a shard can be asked for, beside its rows. Whatever stands between a statement and the copy
@@ -251,16 +249,6 @@ public sealed interface Question<A> {
         @Override
         public SortedMap<String, Map<String, Set<FieldType>>> answer(NameSource names) {
             return names.fieldsByMeasurement(where);
-        }
-
-        /**
-         * @param fields of a measurement
-         */
-        public static SortedMap<String, Map<String, Set<FieldType>>> of(
-                Set<String> measurements, Function<String, Map<String, Set<FieldType>>> fields) {
-            SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
-            measurements.forEach(name -> all.put(name, fields.apply(name)));
-            return all;
         }
 
         @Override

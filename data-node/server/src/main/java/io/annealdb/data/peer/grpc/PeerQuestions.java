@@ -1,0 +1,300 @@
+package io.annealdb.data.peer.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.annealdb.data.peer.Peer.Answers;
+import io.annealdb.data.peer.Peer.Sent;
+import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.shortcall.ShortCalls;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.NameSource;
+import io.annealdb.points.NodeId;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSketch;
+import io.annealdb.points.ShardId;
+import io.annealdb.points.codec.MalformedException;
+import io.annealdb.proto.NamesOfShardsRequest;
+import io.annealdb.proto.NamesReply;
+import io.annealdb.proto.NamesRequest;
+import io.annealdb.proto.PlannedReply;
+import io.annealdb.proto.ShardNames;
+import io.annealdb.proto.ShortAnswer;
+import io.annealdb.proto.ShortQuestion;
+import io.annealdb.query.Holding;
+import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.Question;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Picks the call that a question to a peer's shards travels in: a short one, one for several
+ * shards, or what a peer of an earlier release knows. Any thread may use it.
+ */
+final class PeerQuestions {
+    private final GrpcPeer peer;
+    private final NodeId node;
+    private final ShortCalls shortCalls;
+    private final SentFields fields = new SentFields();
+
+    PeerQuestions(GrpcPeer peer, NodeId node, ShortCalls shortCalls) {
+        this.peer = peer;
+        this.node = node;
+        this.shortCalls = shortCalls;
+    }
+
+    private <A> A ask(ShardId shard, Question<A> question, boolean asItIs) {
+        return ask(shard, question, asItIs, Holding.UNBOUNDED);
+    }
+
+    @SuppressWarnings("unchecked") // totals are what is asked for then
+    <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
+        if (question instanceof Question.Merged<A> merged) {
+            return ask(shard, merged.names(), asItIs, holding);
+        }
+        if (question instanceof Question.Totals totals) {
+            return (A) totals(shard, totals, asItIs, holding);
+        }
+        if (question instanceof Question.FieldsByMeasurement fields) {
+            return (A) fields(shard, fields, asItIs);
+        }
+        if (question instanceof Question.Planned planned) {
+            Question.Fields fields = new Question.Fields(planned.measurement());
+            return (A) new Question.PlannedTotals(ask(shard, fields, asItIs), Optional.empty());
+        }
+        if (question instanceof Question.PlannedScan planned) {
+            return (A) new Question.PlannedRows(columns(shard, planned, asItIs), Optional.empty());
+        }
+        if (question instanceof Question.Columns columns) {
+            return (A) columns(shard, columns.measurement(), asItIs);
+        }
+        if (question instanceof Question.SeriesCount count) {
+            return (A) count(shard, count, asItIs);
+        }
+        NamesRequest request = QuestionMessages.encode(shard, question, asItIs);
+        if (QuestionMessages.isPaged(question)) {
+            return QuestionMessages.decodeAnswer(question, inParts(request));
+        }
+        NamesReply reply = peer.blocking(GrpcPeer.NAMES_MAX, stub -> stub.names(request));
+        return QuestionMessages.decodeAnswer(question, List.of(reply));
+    }
+
+    private Question.MeasurementColumns columns(
+            ShardId shard, Question.PlannedScan planned, boolean asItIs) {
+        String measurement = planned.measurement();
+        if (planned.tags()) {
+            return columns(shard, measurement, asItIs);
+        }
+        return Question.MeasurementColumns.of(
+                measurement.isEmpty()
+                        ? Map.of()
+                        : ask(shard, new Question.Fields(measurement), asItIs));
+    }
+
+    /** In the two questions that peers of all releases know. */
+    private Question.MeasurementColumns columns(ShardId shard, String measurement, boolean asItIs) {
+        SeriesPredicate series = new SeriesPredicate.MeasurementIs(measurement);
+        return Question.MeasurementColumns.of(
+                ask(shard, new Question.Fields(measurement), asItIs),
+                ask(shard, new Question.TagKeys(series), asItIs));
+    }
+
+    /** A peer of an earlier release does not know the question: it is asked for one by one. */
+    private SortedMap<String, Map<String, Set<FieldType>>> fields(
+            ShardId shard, Question.FieldsByMeasurement question, boolean asItIs) {
+        OneAnswer<SortedMap<String, Map<String, Set<FieldType>>>> answer = new OneAnswer<>();
+        if (!asItIs && askTogether(List.of(shard), question, answer)) {
+            return answer.get();
+        }
+        return NameSource.fieldsOf(
+                ask(shard, new Question.Measurements(question.where()), asItIs),
+                name -> ask(shard, new Question.Fields(name), asItIs));
+    }
+
+    /** A peer of an earlier release gives the series themselves. */
+    private SeriesSketch count(ShardId shard, Question.SeriesCount question, boolean asItIs) {
+        OneAnswer<SeriesSketch> answer = new OneAnswer<>();
+        if (!asItIs && askTogether(List.of(shard), question, answer)) {
+            return answer.get();
+        }
+        return SeriesSketch.of(
+                wanted -> ask(shard, new Question.Series(question.where(), wanted), asItIs));
+    }
+
+    private static final class OneAnswer<A> implements Answers<A> {
+        private A answer;
+        private PeerException refusal;
+
+        @Override
+        public void answered(ShardId shard, A given) {
+            answer = given;
+        }
+
+        @Override
+        public void refused(ShardId shard, PeerException why) {
+            refusal = why;
+        }
+
+        private A get() {
+            if (refusal != null) {
+                throw refusal;
+            }
+            return answer;
+        }
+    }
+
+    /**
+     * Asks several shards in one call.
+     *
+     * @return false if the peer is of an earlier release, and has to be asked shard by shard
+     */
+    @SuppressWarnings("unchecked") // planned totals are what is asked for then
+    <A> boolean askAtOnce(List<ShardId> shards, Question<A> question, Answers<A> answers) {
+        return question instanceof Question.Planned planned
+                ? askPlanned(shards, planned, (Answers<Question.PlannedTotals>) answers)
+                : (!asksForColumns(question) || shortCalls.areTaken())
+                        && askTogether(shards, question, answers);
+    }
+
+    /** Peers know that question since they take short calls. */
+    private static boolean asksForColumns(Question<?> question) {
+        return question instanceof Question.Columns
+                || question instanceof Question.PlannedScan planned && planned.tags();
+    }
+
+    /** Has a connection for short calls at hand: opens one, or keeps one from going idle. */
+    void keepConnected() {
+        send(List.of(), new Question.Fields(""))
+                .ifPresent(
+                        sent -> {
+                            try (sent) {
+                                sent.receive(new OneAnswer<>());
+                            }
+                        });
+    }
+
+    @SuppressWarnings("unchecked") // planned totals are what is asked for then
+    <A> Optional<Sent<A>> send(List<ShardId> shards, Question<A> question) {
+        if (question instanceof Question.Planned planned) {
+            PlannedCall call = new PlannedCall(shards, planned, fields);
+            return (Optional<Sent<A>>)
+                    (Optional<?>)
+                            send(
+                                    ShortQuestion.newBuilder().setPlanned(call.request()),
+                                    shards,
+                                    planned,
+                                    (answer, answers) ->
+                                            call.take(answer.getPlanned(), node, answers));
+        }
+        if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
+            return send(
+                    ShortQuestion.newBuilder().setNames(QuestionMessages.encode(shards, question)),
+                    shards,
+                    question,
+                    (answer, answers) ->
+                            answer.getNamesList()
+                                    .forEach(each -> take(each, question, shards.size(), answers)));
+        }
+        return Optional.empty();
+    }
+
+    private <A> Optional<Sent<A>> send(
+            ShortQuestion.Builder message,
+            List<ShardId> shards,
+            Question<A> question,
+            BiConsumer<ShortAnswer, Answers<A>> reading) {
+        return shortCalls
+                .send(message.build().toByteArray())
+                .map(call -> new SentQuestion<>(peer, shards, question, call, reading));
+    }
+
+    /**
+     * In one message each way.
+     *
+     * @return as {@link #askTogether}
+     */
+    private boolean askPlanned(
+            List<ShardId> shards,
+            Question.Planned question,
+            Answers<Question.PlannedTotals> answers) {
+        PlannedCall call = new PlannedCall(shards, question, fields);
+        PlannedReply reply;
+        try {
+            reply = peer.blocking(GrpcPeer.NAMES_MAX, stub -> stub.plannedTotals(call.request()));
+        } catch (PeerException e) {
+            if (GrpcPeer.isUnknownCall(e)) {
+                return false;
+            }
+            throw e;
+        }
+        call.take(reply, node, answers);
+        return true;
+    }
+
+    /**
+     * @return false if the peer is of an earlier release, which does not know the call
+     */
+    private <A> boolean askTogether(
+            List<ShardId> shards, Question<A> question, Answers<A> answers) {
+        NamesOfShardsRequest request = QuestionMessages.encode(shards, question);
+        try (RemoteScan replies = RemoteScan.start(node, peer.channel(), request)) {
+            while (replies.hasNext()) {
+                take(ShardNames.parseFrom(replies.nextBytes()), question, shards.size(), answers);
+            }
+            return true;
+        } catch (InvalidProtocolBufferException e) {
+            throw Failures.peer(node, e);
+        } catch (PeerException e) {
+            if (!GrpcPeer.isUnknownCall(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private <A> void take(ShardNames reply, Question<A> question, int shards, Answers<A> answers) {
+        ShardId shard = new ShardId(reply.getShardId());
+        if (reply.getFailure() == 0) {
+            A answer;
+            try {
+                answer = QuestionMessages.decodeAnswer(question, reply.getNames(), shards);
+            } catch (MalformedException e) {
+                throw Failures.peer(node, e);
+            }
+            answers.answered(shard, answer);
+        } else {
+            answers.refused(shard, Failures.peer(node, reply.getFailure(), reply.getWhy()));
+        }
+    }
+
+    private GroupTotals totals(
+            ShardId shard, Question.Totals question, boolean asItIs, Holding holding) {
+        GroupTotals totals = new GroupTotals(question.what(), holding);
+        try (RemoteScan parts =
+                RemoteScan.start(
+                        node, peer.channel(), ReadMessages.encode(shard, question, asItIs))) {
+            while (parts.hasNext()) {
+                holding.accept(0);
+                totals.merge(GroupTotals.decode(question.what(), parts.nextBytes()));
+            }
+            return totals;
+        } catch (MalformedException e) {
+            throw Failures.peer(node, e);
+        }
+    }
+
+    private List<NamesReply> inParts(NamesRequest request) {
+        List<NamesReply> replies = new ArrayList<>();
+        try (RemoteScan parts = RemoteScan.start(node, peer.channel(), request)) {
+            while (parts.hasNext()) {
+                replies.add(NamesReply.parseFrom(parts.nextBytes()));
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw Failures.peer(node, e);
+        }
+        return replies;
+    }
+}

@@ -7,7 +7,8 @@ import io.annealdb.points.SeriesKey;
  * stand row by row, since rows of many series follow one another in an answer. Immutable: any
  * thread may read it.
  *
- * @param number of the series among those merged in an answer, from 0
+ * @param number of the series among those it is merged with, from 0; later in the same answer
+ *     another series may have it
  * @param columns what an answer shows of the rows; null where it computes something
  * @param times ns; at least one
  * @param bits the fields of each row, row by row; as in {@link io.annealdb.points.Rows}

@@ -1,6 +1,7 @@
 package io.annealdb.data.http.answer;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.StoredColumns;
@@ -21,6 +22,9 @@ final class JsonRows {
     /** By the number of the series. */
     private RowFrame[] frames = new RowFrame[1];
 
+    /** Whose the frames are: each part of an answer that is merged by itself numbers anew. */
+    private SeriesKey[] framed = new SeriesKey[1];
+
     private final RowFrame frame = new RowFrame(); // of a series that is not kept
 
     private final RowTime time;
@@ -33,6 +37,7 @@ final class JsonRows {
     void begin(ZoneId shownIn) {
         time.begin(shownIn);
         Arrays.fill(frames, null);
+        Arrays.fill(framed, null);
     }
 
     /** The rows joined by commas; good until the next call. */
@@ -99,8 +104,10 @@ final class JsonRows {
         }
         if (number >= frames.length) {
             frames = Arrays.copyOf(frames, Math.max(number + 1, 2 * frames.length));
+            framed = Arrays.copyOf(framed, frames.length);
         }
-        if (frames[number] == null) {
+        if (framed[number] != run.series()) { // an equal key of another run costs one frame more
+            framed[number] = run.series();
             frames[number] = new RowFrame();
             take(run, frames[number]);
         }

@@ -143,6 +143,11 @@ class StoredRowsTest {
     }
 
     @Test
+    void seriesThatShareANumberKeepTheirOwnTags() {
+        assertBlocksLikeRows(List.of(run(0, "a", 0), run(0, "b", 0)), 1, 1_000);
+    }
+
+    @Test
     void blocksKeepTheirOrderWhoeverWritesThem() {
         List<StoredRun> many =
                 IntStream.range(0, 2_000).mapToObj(i -> run(i, "host" + i, i)).toList();

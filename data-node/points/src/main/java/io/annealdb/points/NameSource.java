@@ -12,6 +12,11 @@ public interface NameSource {
     /** Measurements of the series of which a point is visible. */
     SortedSet<String> measurements(SeriesPredicate predicate);
 
+    /** The same, of which only the first so many are needed; more may come. */
+    default SortedSet<String> firstMeasurements(SeriesPredicate predicate, int max) {
+        return measurements(predicate);
+    }
+
     /** Series of which a point is visible. */
     Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted);
 

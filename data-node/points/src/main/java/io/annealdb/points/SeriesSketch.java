@@ -13,7 +13,9 @@ import java.util.function.Function;
  * nodes must hash alike, whatever their release.
  */
 public final class SeriesSketch {
-    private static final int KEPT = 8192;
+    /** How many of the least hashes are kept. */
+    public static final int KEPT = 8192;
+
     private static final int PAGE_BYTES = 4 << 20;
     private static final Hasher64 HASHER = Hashing.xxh3_64();
 
@@ -62,7 +64,24 @@ public final class SeriesSketch {
     /** Adds a series that was not added before. */
     public void add(SeriesKey key) {
         exact++;
-        add(HASHER.hashBytesToLong(key.bytes()));
+        add(hash(key.bytes(), key.bytes().length));
+    }
+
+    /** The hash of a key that stands in the first bytes of an array. */
+    public static long hash(byte[] key, int length) {
+        return HASHER.hashBytesToLong(key, 0, length);
+    }
+
+    /**
+     * Adds series that were not added before.
+     *
+     * @param least their hashes, in any order: at least the {@link #KEPT} least
+     */
+    public void addAll(long series, long[] least) {
+        exact += series;
+        for (long hash : least) {
+            add(hash);
+        }
     }
 
     private void add(long hash) {

@@ -77,8 +77,8 @@ final class FakeShard implements ShardSource, ShardContent {
     }
 
     @Override
-    public boolean isWithin(long minTime, long maxTime) {
-        return minTime <= times.start() && times.end() - 1 <= maxTime;
+    public TimeRange times() {
+        return times;
     }
 
     @Override
@@ -86,6 +86,11 @@ final class FakeShard implements ShardSource, ShardContent {
         SortedSet<String> names = new TreeSet<>();
         series(where).forEach(key -> names.add(key.measurement()));
         return names;
+    }
+
+    @Override
+    public SortedSet<String> firstMeasurements(SeriesPredicate where, int max) {
+        return new TreeSet<>(measurements(where).stream().limit(max).toList());
     }
 
     @Override

@@ -144,6 +144,22 @@ class SelectLimitsTest {
     }
 
     @Test
+    void aLimitEndsTheWorkBeforeOtherShardGroupsAreRead() {
+        for (int group = 0; group < 30; group++) {
+            cluster.write("db", "long,h=a f=" + group + " " + group * 1_000);
+        }
+        assertThat(Answer.of(cluster, "SELECT f FROM long ORDER BY time DESC LIMIT 1"))
+                .isEqualTo("long | time f | 29000 29.0");
+        assertThat(cluster.scans()).isEqualTo(1);
+        assertThat(Answer.of(cluster, "SELECT f FROM long WHERE f > 1 LIMIT 2 OFFSET 1"))
+                .isEqualTo("long | time f | 3000 3.0 | 4000 4.0");
+        assertThat(cluster.scans()).as("one group, then four").isEqualTo(1 + 5);
+        assertThat(Answer.of(cluster, "SELECT f FROM long WHERE f > 28 LIMIT 2"))
+                .isEqualTo("long | time f | 29000 29.0");
+        assertThat(Answer.of(cluster, "SELECT f FROM long WHERE f > 29 LIMIT 2")).isEmpty();
+    }
+
+    @Test
     void aStatementWithoutDatabaseIsRefused() {
         SelectStatement select =
                 (SelectStatement) InfluxQl.parse("SELECT f FROM m", Map.of()).get(0);

@@ -45,6 +45,8 @@ class ShowTest {
                 "SHOW MEASUREMENTS WHERE h !~ /z/ AND r !~ /z/ > measurements | name | cpu",
                 "SHOW MEASUREMENTS WHERE h = '' > ``",
                 "SHOW MEASUREMENTS LIMIT 1 OFFSET 1 > measurements | name | mem",
+                "SHOW MEASUREMENTS WHERE h =~ /./ AND h = 'c' LIMIT 1 > measurements | name | mem",
+                "SHOW MEASUREMENTS WHERE h != 'a' LIMIT 1 > measurements | name | mem",
                 "SHOW MEASUREMENTS WHERE f = 1 > ! right side of '=' must be a tag value string",
                 "SHOW MEASUREMENTS WHERE 'a' = h > ! left side of '=' must be a tag key",
                 "SHOW MEASUREMENTS WHERE time = 0 > ! SHOW MEASUREMENTS doesn't support time in"

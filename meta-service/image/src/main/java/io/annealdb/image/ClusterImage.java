@@ -246,7 +246,12 @@ public final class ClusterImage {
     }
 
     public Optional<DatabaseInfo> database(long id) {
-        return databases.stream().filter(database -> database.id() == id).findFirst();
+        for (DatabaseInfo database : databases) {
+            if (database.id() == id) {
+                return Optional.of(database);
+            }
+        }
+        return Optional.empty();
     }
 
     /** A policy by name; the database's default one for null or {@code ""}. */

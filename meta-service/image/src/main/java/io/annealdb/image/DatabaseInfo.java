@@ -21,7 +21,12 @@ public record DatabaseInfo(
     /** A policy by name; the default one for null or {@code ""}. */
     public Optional<RetentionPolicyInfo> policy(String nameOrNull) {
         String wanted = nameOrNull == null || nameOrNull.isEmpty() ? defaultPolicy : nameOrNull;
-        return policies.stream().filter(policy -> policy.name().equals(wanted)).findFirst();
+        for (RetentionPolicyInfo policy : policies) {
+            if (policy.name().equals(wanted)) {
+                return Optional.of(policy);
+            }
+        }
+        return Optional.empty();
     }
 
     public DatabaseInfo with(List<RetentionPolicyInfo> changed) {

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Source;
 import java.util.ArrayList;
@@ -72,6 +73,22 @@ public final class OpenShards implements AutoCloseable {
                     each.accept(shard, answer);
                     context.checkCancelled();
                 });
+    }
+
+    /** Asks one shard, unless the statement is to end. */
+    public <A> A ask(ShardSource shard, Question<A> question) {
+        context.checkCancelled();
+        return shard.ask(question);
+    }
+
+    /** As {@link ShardCatalog#prefetch(List, Question.Totals)}. */
+    public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+        return inOrder.size() < 2 ? Prefetch.NONE : catalog.prefetch(inOrder, question);
+    }
+
+    /** As {@link ShardCatalog#prefetch(List, ShardContent.Scan)}. */
+    public Prefetch prefetch(List<ShardSource> inOrder, ShardContent.Scan scan) {
+        return inOrder.size() < 2 ? Prefetch.NONE : catalog.prefetch(inOrder, scan);
     }
 
     /**

@@ -100,11 +100,19 @@ public sealed interface Question<A> {
         }
     }
 
-    /** Measurements with a series that matches. */
-    record Measurements(SeriesPredicate where) implements Names<SortedSet<String>> {
+    /**
+     * Measurements with a series that matches.
+     *
+     * @param max only the first so many are needed; more may come
+     */
+    record Measurements(SeriesPredicate where, int max) implements Names<SortedSet<String>> {
+        public Measurements(SeriesPredicate where) {
+            this(where, Integer.MAX_VALUE);
+        }
+
         @Override
         public SortedSet<String> answer(NameSource names) {
-            return names.measurements(where);
+            return names.firstMeasurements(where, max);
         }
 
         @Override

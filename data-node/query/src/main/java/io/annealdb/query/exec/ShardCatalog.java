@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryException;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,19 @@ public interface ShardCatalog {
     default <A> void ask(
             List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
         shards.forEach(shard -> each.accept(shard, shard.ask(question)));
+    }
+
+    /**
+     * Announces that these shards will be asked for the same totals, in this order, so that each
+     * node is called once for all its shards.
+     */
+    default Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+        return Prefetch.NONE;
+    }
+
+    /** The same for a scan; each is read to its end before the next is begun. */
+    default Prefetch prefetch(List<ShardSource> inOrder, ShardContent.Scan scan) {
+        return Prefetch.NONE;
     }
 
     /**

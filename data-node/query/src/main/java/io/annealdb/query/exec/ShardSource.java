@@ -3,6 +3,7 @@ package io.annealdb.query.exec;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.TimeRange;
 import io.annealdb.query.SeriesSource;
 import java.util.List;
 
@@ -13,8 +14,18 @@ import java.util.List;
 public interface ShardSource extends SeriesSource, AutoCloseable {
     long shard();
 
+    /** The times that the shard may hold: those of its group. */
+    TimeRange times();
+
     /** Whether all times that the shard may hold lie in a range, its ends included. */
-    boolean isWithin(long minTime, long maxTime);
+    default boolean isWithin(long minTime, long maxTime) {
+        return minTime <= times().start() && times().end() - 1 <= maxTime;
+    }
+
+    /** Whether the shard can hold no time of a range, its ends included. */
+    default boolean isOutside(long minTime, long maxTime) {
+        return times().end() <= minTime || maxTime < times().start();
+    }
 
     <A> A ask(Question<A> question);
 

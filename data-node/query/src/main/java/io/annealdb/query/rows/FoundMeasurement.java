@@ -2,9 +2,11 @@ package io.annealdb.query.rows;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.TreeSet;
  * @param hiddenFields those that one shard has in types which its scans leave out
  * @param subqueryTags the tags that the subquery groups by: a statement that names one is shown its
  *     rows, whatever their fields hold; null for shards, whose rows are those of fields
+ * @param shards where its sources were opened; null for a subquery
  */
 public record FoundMeasurement(
         String name,
@@ -33,7 +36,8 @@ public record FoundMeasurement(
         Map<String, FieldType> fields,
         Set<String> mixedFields,
         Set<String> hiddenFields,
-        Set<String> subqueryTags) {
+        Set<String> subqueryTags,
+        OpenShards shards) {
     public FoundMeasurement {
         sources = List.copyOf(sources);
         fields = Map.copyOf(fields);
@@ -48,7 +52,10 @@ public record FoundMeasurement(
      * @param held its fields, of each shard that has any; one at least
      */
     public static FoundMeasurement stored(
-            String name, List<ShardSource> shards, List<Map<String, Set<FieldType>>> held) {
+            String name,
+            OpenShards open,
+            List<ShardSource> shards,
+            List<Map<String, Set<FieldType>>> held) {
         Map<String, Set<FieldType>> types = held.get(0);
         Set<String> hidden = new HashSet<>();
         for (Map<String, Set<FieldType>> ofShard : held) {
@@ -59,7 +66,7 @@ public record FoundMeasurement(
         types.forEach((field, all) -> fields.put(field, first(all)));
         Set<String> mixed = new HashSet<>();
         addMixed(types, mixed);
-        return new FoundMeasurement(name, List.copyOf(shards), fields, mixed, hidden, null);
+        return new FoundMeasurement(name, List.copyOf(shards), fields, mixed, hidden, null, open);
     }
 
     private static FieldType first(Set<FieldType> types) {
@@ -93,12 +100,23 @@ public record FoundMeasurement(
 
     /** The same shards, with other fields. */
     FoundMeasurement withFields(Map<String, FieldType> others) {
-        return new FoundMeasurement(name, sources, others, mixedFields, Set.of(), null);
+        return new FoundMeasurement(name, sources, others, mixedFields, Set.of(), null, shards);
     }
 
     /** The same, read from other sources. */
     FoundMeasurement withSources(List<SeriesSource> others) {
-        return new FoundMeasurement(name, others, fields, mixedFields, hiddenFields, subqueryTags);
+        return new FoundMeasurement(
+                name, others, fields, mixedFields, hiddenFields, subqueryTags, shards);
+    }
+
+    /** Announces a scan of some of its sources, in their order. */
+    Prefetch prefetch(List<SeriesSource> inOrder, ShardContent.Scan scan) {
+        List<ShardSource> stored =
+                inOrder.stream()
+                        .filter(ShardSource.class::isInstance)
+                        .map(ShardSource.class::cast)
+                        .toList();
+        return stored.isEmpty() ? Prefetch.NONE : shards.prefetch(stored, scan);
     }
 
     /** Whether all values can be read as the first type. */

@@ -58,6 +58,8 @@ public final class GroupHeads implements Iterator<GroupKey> {
     private SeriesKey series; // whose rows came last
     private GroupKey group; // of that series; null if it is not wanted
     private long rows; // of that series
+    private long runsSeen; // in this pass over the sources
+    private long rowsSeen;
 
     /**
      * Rows of one series and source.
@@ -149,38 +151,46 @@ public final class GroupHeads implements Iterator<GroupKey> {
         next = 0;
         bytes = 0;
         rest = null;
-        long runsSeen = 0;
-        long rowsSeen = 0;
+        runsSeen = 0;
+        rowsSeen = 0;
         for (MeasurementRead read : reads) {
-            Iterator<Iterator<SeriesColumns>> scans =
-                    read.scans(read.sources(), first.rowsMax(), context);
-            while (scans.hasNext()) {
-                series = null;
-                Iterator<SeriesColumns> scan = scans.next();
-                while (scan.hasNext()) {
-                    SeriesColumns run = scan.next();
-                    take(run, from);
-                    runsSeen++;
-                    rowsSeen += Math.min(first.rowsMax(), run.size());
-                    boolean inVain = rest != null || bytes > bytesMax;
-                    if (from == null
-                            && (rowsSeen > ROWS_MANY * (runsSeen + LOOKED_AT)
-                                    || inVain
-                                            && (isWhole()
-                                                    || rowsSeen > ROWS_IN_VAIN_MAX * runsSeen))) {
+            try (SourceScans scans = read.scans(read.sources(), first.rowsMax(), context)) {
+                while (scans.hasNext()) {
+                    if (!takeAll(scans.next(), from)) {
                         heads = List.of();
                         held = new PackedRuns(columns);
                         context.room().close();
                         return false;
-                    }
-                    if (bytes > bytesMax) {
-                        makeRoom();
                     }
                 }
             }
         }
         sort();
         return true;
+    }
+
+    /** False if the groups turn out to be better read one by one. */
+    private boolean takeAll(Iterator<SeriesColumns> scan, GroupKey from) {
+        series = null;
+        while (scan.hasNext()) {
+            SeriesColumns run = scan.next();
+            take(run, from);
+            runsSeen++;
+            rowsSeen += Math.min(first.rowsMax(), run.size());
+            if (from == null && hasTooManyRows()) {
+                return false;
+            }
+            if (bytes > bytesMax) {
+                makeRoom();
+            }
+        }
+        return true;
+    }
+
+    private boolean hasTooManyRows() {
+        boolean inVain = rest != null || bytes > bytesMax;
+        return rowsSeen > ROWS_MANY * (runsSeen + LOOKED_AT)
+                || inVain && (isWhole() || rowsSeen > ROWS_IN_VAIN_MAX * runsSeen);
     }
 
     /** Whether each group is all of a measurement: a large one is better read in time slices. */

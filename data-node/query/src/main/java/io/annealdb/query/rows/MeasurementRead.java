@@ -11,13 +11,12 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
+import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
 import io.annealdb.query.plan.SeriesFilter;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -32,9 +31,6 @@ import java.util.function.Function;
  * and which rows count. For one statement and one thread.
  */
 public final class MeasurementRead {
-    /** So many sources are read at once; of each some rows wait. */
-    private static final int BEGUN_MAX = 4;
-
     private final FoundMeasurement found;
     private final Set<String> names;
     private final Map<String, FieldType> fieldsOfStatement;
@@ -46,6 +42,9 @@ public final class MeasurementRead {
     private final Map<Expr.VarRef, Integer> conditionPlaces = new LinkedHashMap<>();
     private ColumnReader reader;
     private boolean everyRow;
+
+    /** Null unless only some of the series that the condition picks are wanted. */
+    private SeriesPredicate picked;
 
     /**
      * @param fieldsOfStatement of all that FROM names: a name among them is a field in conditions,
@@ -121,6 +120,14 @@ public final class MeasurementRead {
         other.conditionPlaces.putAll(conditionPlaces);
         other.reader = reader;
         other.everyRow = everyRow;
+        other.picked = picked;
+        return other;
+    }
+
+    /** The same of only some series. */
+    MeasurementRead among(SeriesPredicate some) {
+        MeasurementRead other = from(sources());
+        other.picked = some;
         return other;
     }
 
@@ -167,8 +174,11 @@ public final class MeasurementRead {
                 measurements.stream()
                         .<SeriesPredicate>map(SeriesPredicate.MeasurementIs::new)
                         .toList();
+        SeriesPredicate named = of.size() == 1 ? of.get(0) : new SeriesPredicate.Any(of);
         return new SeriesPredicate.All(
-                List.of(of.size() == 1 ? of.get(0) : new SeriesPredicate.Any(of), filter.series()));
+                picked == null
+                        ? List.of(named, filter.series())
+                        : List.of(named, filter.series(), picked));
     }
 
     /** The same, to give some columns, of the rows that have a value in one of them. */
@@ -191,7 +201,7 @@ public final class MeasurementRead {
         return other;
     }
 
-    /** Says which columns {@link #scan} is to give, before the columns that conditions need. */
+    /** Says which columns a scan is to give, before the columns that conditions need. */
     private void want(List<ColumnReader.Wanted> columns) {
         List<ColumnReader.Wanted> all = new ArrayList<>(columns);
         if (!filter.exact()) {
@@ -239,75 +249,36 @@ public final class MeasurementRead {
     }
 
     /**
-     * The rows of several sources that count, one source after the other: those that come next are
-     * begun meanwhile.
+     * The rows of several sources that count, one source after the other: in the time range,
+     * meeting the condition, with a value in one of the columns wanted. Series by series, in the
+     * statement's order of time.
      *
-     * @param rowsMax as {@link #scan} has it
+     * @param rowsMax rows of a series after which no more are needed; more may come all the same
      */
-    public Iterator<Iterator<SeriesColumns>> scans(
-            List<SeriesSource> some, long rowsMax, QueryContext context) {
-        Iterator<SeriesSource> left = some.iterator();
-        Deque<Iterator<SeriesColumns>> begun = new ArrayDeque<>();
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return !begun.isEmpty() || left.hasNext();
-            }
-
-            @Override
-            public Iterator<SeriesColumns> next() {
-                while (begun.size() < BEGUN_MAX && left.hasNext()) {
-                    SeriesSource source = left.next();
-                    begun.add(
-                            scan(
-                                    some.size() == 1 ? source::scan : source::scanSoon,
-                                    series(),
-                                    Long.MIN_VALUE,
-                                    Long.MAX_VALUE,
-                                    rowsMax,
-                                    context));
-                }
-                return begun.remove();
-            }
-        };
+    public SourceScans scans(List<SeriesSource> some, long rowsMax, QueryContext context) {
+        return scans(some, scanOf(series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax), context);
     }
 
     /**
-     * The rows of a source that count: in the time range, meeting the condition, with a value in
-     * one of the columns wanted. Series by series, in the statement's order of time.
-     *
-     * @param minTime included, like the last
-     * @param rowsMax rows of a series after which no more are needed; more may come all the same
+     * @param scan as {@link #scanOf} makes it
      */
-    public Iterator<SeriesColumns> scan(
-            SeriesSource source,
-            SeriesPredicate series,
-            long minTime,
-            long maxTime,
-            long rowsMax,
-            QueryContext context) {
-        return scan(source::scan, series, minTime, maxTime, rowsMax, context);
+    SourceScans scans(List<SeriesSource> some, ShardContent.Scan scan, QueryContext context) {
+        return new SourceScans(
+                some,
+                source -> scan(source::scan, scan, context),
+                scan.minTime() > scan.maxTime() ? Prefetch.NONE : found.prefetch(some, scan));
     }
 
-    /** The same, for one who reads other sources first. */
+    /** The same of one source, for one who reads other sources first. */
     Iterator<SeriesColumns> scanSoon(
-            SeriesSource source,
-            SeriesPredicate series,
-            long minTime,
-            long maxTime,
-            long rowsMax,
-            QueryContext context) {
-        return scan(source::scanSoon, series, minTime, maxTime, rowsMax, context);
+            SeriesSource source, ShardContent.Scan scan, QueryContext context) {
+        return scan(source::scanSoon, scan, context);
     }
 
     private Iterator<SeriesColumns> scan(
             Function<ShardContent.Scan, Iterator<SeriesColumns>> source,
-            SeriesPredicate series,
-            long minTime,
-            long maxTime,
-            long rowsMax,
+            ShardContent.Scan scan,
             QueryContext context) {
-        ShardContent.Scan scan = scanOf(series, minTime, maxTime, rowsMax);
         if (scan.minTime() > scan.maxTime()) {
             return Collections.emptyIterator();
         }
@@ -321,7 +292,11 @@ public final class MeasurementRead {
                 });
     }
 
-    /** What {@link #scan} asks a source for. */
+    /**
+     * What a source is asked for.
+     *
+     * @param minTime included, like the last
+     */
     ShardContent.Scan scanOf(SeriesPredicate series, long minTime, long maxTime, long rowsMax) {
         return new ShardContent.Scan(
                 series,

@@ -3,7 +3,10 @@ package io.annealdb.query.rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -17,7 +20,7 @@ import java.util.Map;
  * rows of each source are gathered first: where there are very many, only those that come first, as
  * many as are wanted, or a slice of time after the other.
  */
-public final class MergedSeries {
+public final class MergedSeries implements OrderedRows {
     private final List<SeriesGroups.Part> parts;
     private final QueryContext context;
     private final FirstRows first;
@@ -84,53 +87,70 @@ public final class MergedSeries {
     private boolean open() {
         series.clear();
         gathered.clear();
+        List<SeriesGroups.Part> inSlice = parts.stream().filter(this::mayBeInSlice).toList();
         Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few = new IdentityHashMap<>();
-        for (SeriesGroups.Part part : parts) {
+        for (SeriesGroups.Part part : inSlice) {
             if (part.isFew()) {
                 few.put(part, begin(part)); // all before the first is waited for
             }
         }
-        for (SeriesGroups.Part part : parts) {
-            if (part.isFew()) {
-                few.get(part).forEach(rows -> add(rows, part.read().ofSubquery()));
-            } else if (!gather(part)) {
+        for (int from = 0, to = 0; from < inSlice.size(); from = to) {
+            while (to < inSlice.size() && inSlice.get(to).read() == inSlice.get(from).read()) {
+                to++;
+            }
+            if (!open(inSlice.subList(from, to), few)) {
                 return false;
             }
         }
         return true;
     }
 
+    /**
+     * @param some of one read
+     * @param few the scans of the parts that have few series
+     */
+    private boolean open(
+            List<SeriesGroups.Part> some,
+            Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few) {
+        MeasurementRead read = some.get(0).read();
+        List<SeriesSource> many =
+                some.stream().filter(part -> !part.isFew()).map(SeriesGroups.Part::source).toList();
+        ShardContent.Scan scan = scanOf(read, read.series(some.get(0).group().measurement()));
+        try (SourceScans scans = read.scans(many, scan, context)) {
+            for (SeriesGroups.Part part : some) {
+                if (part.isFew()) {
+                    few.get(part).forEach(rows -> add(rows, read.ofSubquery()));
+                } else if (!gather(part, scans.next())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean mayBeInSlice(SeriesGroups.Part part) {
+        return !(part.source() instanceof ShardSource shard
+                && shard.isOutside(slices.minTime(), slices.maxTime()));
+    }
+
+    private ShardContent.Scan scanOf(MeasurementRead read, SeriesPredicate some) {
+        return read.scanOf(some, slices.minTime(), slices.maxTime(), first.rowsMax());
+    }
+
     private List<Iterator<SeriesColumns>> begin(SeriesGroups.Part part) {
         return part.named().stream()
-                .map(
-                        one ->
-                                part.read()
-                                        .scanSoon(
-                                                part.source(),
-                                                new SeriesPredicate.SeriesIs(one),
-                                                slices.minTime(),
-                                                slices.maxTime(),
-                                                first.rowsMax(),
-                                                context))
+                .map(one -> scanOf(part.read(), new SeriesPredicate.SeriesIs(one)))
+                .map(scan -> part.read().scanSoon(part.source(), scan, context))
                 .toList();
     }
 
-    private boolean gather(SeriesGroups.Part part) {
+    private boolean gather(SeriesGroups.Part part, Iterator<SeriesColumns> runs) {
         boolean divisible = rereadable;
         int before = gathered.runs().size();
         SeriesKey last = null;
         long seriesSeen = 0;
         long rowsOfSeries = 0;
         long rows = 0;
-        Iterator<SeriesColumns> runs =
-                part.read()
-                        .scan(
-                                part.source(),
-                                part.read().series(part.group().measurement()),
-                                slices.minTime(),
-                                slices.maxTime(),
-                                first.rowsMax(),
-                                context);
         while (runs.hasNext()) {
             SeriesColumns run = runs.next();
             if (!run.series().equals(last)) {
@@ -196,11 +216,12 @@ public final class MergedSeries {
         head = winner < 0 ? null : series.get(winner);
     }
 
-    /** The row that comes next; null at the end. It stays where it is until {@link #advance}. */
+    @Override
     public SeriesCursor head() {
         return head;
     }
 
+    @Override
     public void advance() {
         next.advance(head.advance() ? order.key(head.time()) : LoserTree.END);
         findHead();

@@ -35,7 +35,7 @@ public final class RowFetch {
     /**
      * The same reads, from memory where shards have few rows.
      *
-     * @param rowsMax as {@link MeasurementRead#scan} has it
+     * @param rowsMax as {@link MeasurementRead#scans} has it
      */
     public List<MeasurementRead> of(List<MeasurementRead> reads, long rowsMax) {
         List<MeasurementRead> out = new ArrayList<>();

@@ -16,12 +16,15 @@ import io.annealdb.query.plan.CompiledSelect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
+import java.util.function.UnaryOperator;
 
 /** Which series go into which group, and where they are: SLIMIT and SOFFSET applied. */
 public final class SeriesGroups {
@@ -264,22 +267,64 @@ public final class SeriesGroups {
 
     /** Of some series those of these groups, as far as these are few enough to be named. */
     public SeriesPredicate among(SeriesPredicate series) {
+        return named().<SeriesPredicate>map(
+                        named -> new SeriesPredicate.All(List.of(series, named)))
+                .orElse(series);
+    }
+
+    /** The series of these groups by name; empty if they are many. */
+    private Optional<SeriesPredicate> named() {
         Set<SeriesKey> named = new HashSet<>();
         for (List<Part> parts : groups.values()) {
             for (Part part : parts) {
                 named.addAll(part.named());
                 if (!part.isFew() || named.size() > SLICE_NAMED_MAX) {
-                    return series;
+                    return Optional.empty();
                 }
             }
         }
-        return new SeriesPredicate.All(
-                List.of(
-                        series,
-                        new SeriesPredicate.Any(
-                                named.stream()
-                                        .<SeriesPredicate>map(SeriesPredicate.SeriesIs::new)
-                                        .toList())));
+        return Optional.of(
+                new SeriesPredicate.Any(
+                        named.stream()
+                                .<SeriesPredicate>map(SeriesPredicate.SeriesIs::new)
+                                .toList()));
+    }
+
+    /**
+     * Narrows reads to the series of these groups, and fetches those that have few rows. The parts
+     * of the groups are then of the reads that are returned.
+     *
+     * @param reads those that the groups were found in
+     * @param rowsMax as {@link MeasurementRead#scans} has it
+     */
+    public List<MeasurementRead> fetched(
+            List<MeasurementRead> reads, RowFetch fetch, long rowsMax) {
+        Optional<SeriesPredicate> named = sliceEnd == Long.MAX_VALUE ? Optional.empty() : named();
+        List<MeasurementRead> fetched =
+                fetch.of(
+                        reads.stream()
+                                .map(
+                                        read ->
+                                                named.isEmpty() || read.ofSubquery()
+                                                        ? read
+                                                        : read.among(named.get()))
+                                .toList(),
+                        rowsMax);
+        Map<MeasurementRead, UnaryOperator<Part>> moves = new IdentityHashMap<>();
+        for (int i = 0; i < reads.size(); i++) {
+            moves.put(reads.get(i), move(reads.get(i), fetched.get(i)));
+        }
+        groups.values()
+                .forEach(parts -> parts.replaceAll(part -> moves.get(part.read).apply(part)));
+        return fetched;
+    }
+
+    private static UnaryOperator<Part> move(MeasurementRead from, MeasurementRead to) {
+        Map<SeriesSource, SeriesSource> sources = new IdentityHashMap<>();
+        for (int i = 0; i < from.sources().size(); i++) {
+            sources.put(from.sources().get(i), to.sources().get(i));
+        }
+        return part -> new Part(to, sources.get(part.source), part.group, part.named, part.size);
     }
 
     public List<Part> parts(GroupKey key) {

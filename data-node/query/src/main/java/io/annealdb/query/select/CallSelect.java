@@ -4,6 +4,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
+import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
@@ -17,6 +18,7 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.SourceScans;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -244,8 +246,10 @@ final class CallSelect extends SelectRun {
             } else {
                 MeasurementRead fetched =
                         new RowFetch(shards, context).of(List.of(read), Long.MAX_VALUE).get(0);
-                fetched.scans(ShardTotals.firstThenLast(fetched.sources()), Long.MAX_VALUE, context)
-                        .forEachRemaining(rows -> rows.forEachRemaining(out::add));
+                List<SeriesSource> inOrder = ShardTotals.firstThenLast(fetched.sources());
+                try (SourceScans scans = fetched.scans(inOrder, Long.MAX_VALUE, context)) {
+                    scans.forEachRemaining(rows -> rows.forEachRemaining(out::add));
+                }
             }
         }
     }

@@ -4,19 +4,19 @@ import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRows;
 import io.annealdb.query.StoredRun;
-import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
 
 /** The rows of one group where each column of the answer is a field or a tag as it is stored. */
 final class PlainRows implements StoredRows {
     private final StoredColumns columns;
     private final RawRows rows;
-    private final MergedSeries merged;
+    private final OrderedRows merged;
 
     /**
      * @param rows of the series merged
      */
-    PlainRows(StoredColumns columns, RawRows rows, MergedSeries merged) {
+    PlainRows(StoredColumns columns, RawRows rows, OrderedRows merged) {
         this.columns = columns;
         this.rows = rows;
         this.merged = merged;

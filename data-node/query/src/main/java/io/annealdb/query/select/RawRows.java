@@ -5,7 +5,7 @@ import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
-import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -13,12 +13,12 @@ import java.util.NoSuchElementException;
 /** The rows of one group as they are stored, in order of time, LIMIT and OFFSET applied. */
 final class RawRows implements Iterator<Object[]> {
     private final BoundSelect bound;
-    private final MergedSeries rows;
+    private final OrderedRows rows;
     private final Object[] row;
     private final long rowsMax;
     private long given;
 
-    RawRows(BoundSelect bound, MergedSeries rows) {
+    RawRows(BoundSelect bound, OrderedRows rows) {
         this.rows = rows;
         this.bound = bound;
         this.row = new Object[bound.columns().size()];
@@ -43,7 +43,7 @@ final class RawRows implements Iterator<Object[]> {
 
     @Override
     public boolean hasNext() {
-        return rows.head() != null && given < rowsMax;
+        return given < rowsMax && rows.head() != null;
     }
 
     @Override

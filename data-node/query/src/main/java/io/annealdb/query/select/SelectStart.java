@@ -251,7 +251,8 @@ public final class SelectStart {
             }
         }
         List<FoundMeasurement> out = new ArrayList<>();
-        held.forEach((name, fields) -> out.add(FoundMeasurement.stored(name, shards, fields)));
+        held.forEach(
+                (name, fields) -> out.add(FoundMeasurement.stored(name, open, shards, fields)));
         return out;
     }
 

@@ -7,6 +7,7 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
@@ -19,16 +20,7 @@ import java.util.Set;
 
 /** Has shards say what their rows come to, and merges that. For one thread. */
 final class ShardTotals {
-    /**
-     * So many shards are asked at once where they tell groups apart by tags: of each all groups may
-     * be held.
-     */
-    private static final int TAGGED_AT_ONCE = 4;
-
-    /** So many where they do not. */
-    private static final int UNTAGGED_AT_ONCE = 32;
-
-    /** So many where little is to be read; an {@link Allowance} bounds what each node sends. */
+    /** So many shards are asked in one message; an {@link Allowance} bounds what a node sends. */
     private static final int LITTLE_AT_ONCE = 4_096;
 
     private final OpenShards shards;
@@ -61,34 +53,30 @@ final class ShardTotals {
         long max = what.lastTime();
         List<SeriesSource> sources =
                 firstThenLast(all).stream()
-                        .filter(source -> !isApart((ShardSource) source, min, max))
+                        .filter(source -> !((ShardSource) source).isOutside(min, max))
                         .toList();
         GroupTotals out = new GroupTotals(what, holding);
         merge(sources, new Question.Totals(series, what), out);
         return out;
     }
 
-    private static boolean isApart(ShardSource shard, long min, long max) {
-        return min > Long.MIN_VALUE && shard.isWithin(Long.MIN_VALUE, min - 1)
-                || max < Long.MAX_VALUE && shard.isWithin(max + 1, Long.MAX_VALUE);
-    }
-
     /** In the order of the shards, whichever answers first. */
     void merge(List<SeriesSource> sources, Question.Totals question, GroupTotals out) {
         List<ShardSource> stored = sources.stream().map(ShardSource.class::cast).toList();
-        boolean tagged = !question.what().tags().isEmpty();
         for (List<ShardSource> several : Lists.partition(stored, LITTLE_AT_ONCE)) {
             Map<ShardSource, GroupTotals> totals = new HashMap<>();
             if (!planned.isEmpty()
                     || several.size() > 1 && several.stream().anyMatch(shards::isElsewhere)) {
                 askForLittle(several, question, totals);
             }
-            for (List<ShardSource> some :
-                    Lists.partition(several, tagged ? TAGGED_AT_ONCE : UNTAGGED_AT_ONCE)) {
-                List<ShardSource> left =
-                        some.stream().filter(shard -> !totals.containsKey(shard)).toList();
-                shards.ask(left, question, totals::put);
-                some.forEach(shard -> out.merge(totals.get(shard)));
+            List<ShardSource> large =
+                    several.stream().filter(shard -> !totals.containsKey(shard)).toList();
+            Prefetch prefetch = shards.prefetch(large, question);
+            try (prefetch) {
+                for (ShardSource shard : several) {
+                    GroupTotals known = totals.remove(shard);
+                    out.merge(known != null ? known : shards.ask(shard, question));
+                }
             }
         }
     }

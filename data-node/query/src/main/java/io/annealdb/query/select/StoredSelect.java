@@ -1,6 +1,7 @@
 package io.annealdb.query.select;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.SeriesBlock;
@@ -12,18 +13,16 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.RowExpr;
-import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
-import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
-import io.annealdb.query.rows.RowOrder;
-import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.TimeBatches;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A SELECT of rows as they are stored, or of what is computed from each of them. */
@@ -35,11 +34,13 @@ final class StoredSelect extends SelectRun {
     private final List<MeasurementRead> reads;
     private final OpenShards shards;
     private final StoredColumns plain; // where nothing is computed; else null
-    private final RowOrder order;
-    private final FieldType[] fieldTypes;
+    private final long rowsMax;
+    private final StoredGroups stored;
+
+    /** Whether there is one group, whose LIMIT may be reached before all shards are read. */
+    private final boolean inBatches;
+
     private List<MeasurementRead> fetched; // by isAsPlanned; else null
-    private SeriesGroups members; // where groups are read one by one; else null
-    private GroupHeads heads; // where few rows of each group are needed; else null
 
     /**
      * @param shards in which the reads are, those of subqueries aside
@@ -64,18 +65,24 @@ final class StoredSelect extends SelectRun {
                         .filter(MeasurementRead::givesRows)
                         .toList();
         this.plain = PlainColumns.of(bound);
-        this.order = RowOrder.of(bound);
-        this.fieldTypes = fields.stream().map(ColumnRef::type).toArray(FieldType[]::new);
+        this.rowsMax = RawRows.lookedAt(bound.select());
+        this.stored = new StoredGroups(bound, this.context);
+        this.inBatches =
+                rowsMax < Long.MAX_VALUE
+                        && this.reads.size() == 1
+                        && bound.dimensions().isEmpty()
+                        && !limitsSeries()
+                        && TimeBatches.areWorthIt(this.reads.get(0));
     }
 
     @Override
     boolean isAsPlanned() {
-        if (reads.size() != 1 || limitsSeries()) {
+        if (reads.size() != 1 || limitsSeries() || inBatches) {
             return false;
         }
         fetched =
                 new RowFetch(shards, context)
-                        .ifAsPlanned(reads.get(0), RawRows.lookedAt(bound.select()))
+                        .ifAsPlanned(reads.get(0), rowsMax)
                         .map(List::of)
                         .orElse(null);
         return fetched != null;
@@ -83,71 +90,42 @@ final class StoredSelect extends SelectRun {
 
     @Override
     protected Iterator<GroupKey> begin() {
-        CompiledSelect select = bound.select();
-        boolean listed = limitsSeries();
+        if (inBatches) {
+            SeriesKey untagged = SeriesKey.of(reads.get(0).measurement(), Map.of());
+            return List.of(GroupKey.of(untagged, List.of())).iterator();
+        }
         List<MeasurementRead> together = fetched;
+        SeriesGroups listed = null;
         if (together == null) {
             together = MeasurementRead.together(reads);
-            if (!listed) {
-                together = new RowFetch(shards, context).of(together, RawRows.lookedAt(select));
+            RowFetch fetch = new RowFetch(shards, context);
+            if (limitsSeries()) {
+                listed = new SeriesGroups(together, bound, shards, context);
+                together = listed.fetched(together, fetch, rowsMax);
+            } else {
+                together = fetch.of(together, rowsMax);
             }
         }
-        if (listed) {
-            members = new SeriesGroups(together, bound, shards, context);
-        }
-        // Rows that are read together have one type a column.
-        boolean oneType = bound.columns().stream().noneMatch(ColumnRef::asStored);
-        if (oneType && readTogether(RawRows.lookedAt(select))) {
-            GroupHeads first =
-                    new GroupHeads(
-                            together,
-                            bound,
-                            listed ? members.keys() : null,
-                            plain,
-                            fieldTypes,
-                            order,
-                            RawRows.lookedAt(select),
-                            context);
-            if (first.read()) {
-                heads = first;
-                return heads;
-            }
-        }
-        if (!listed) {
-            members = new SeriesGroups(together, bound, shards, context);
-        }
-        return GroupKey.ordered(members.keys().toArray(GroupKey[]::new), select.ascending())
-                .iterator();
-    }
-
-    /**
-     * Whether the rows of all groups may come out of one scan: not those of a single group, which
-     * are merged as they come, unless few are wanted; and not if each group's scan would end early.
-     */
-    private boolean readTogether(long rowsMax) {
-        return rowsMax == Long.MAX_VALUE
-                ? (!bound.dimensions().isEmpty() || reads.size() > 1)
-                        && reads.stream().allMatch(MeasurementRead::rereadable)
-                : reads.stream().allMatch(read -> read.everyRowCounts() && read.limitable());
+        return stored.begin(together, listed, reads.size() > 1, plain, shards);
     }
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        return heads != null
-                ? rows(heads.runs())
-                : rows(
-                        new MergedSeries(
-                                members.parts(group),
-                                order,
-                                RawRows.lookedAt(bound.select()),
-                                ofGroup));
+        return rows(
+                inBatches
+                        ? new TimeBatches(
+                                reads.get(0), bound.select().ascending(), this::batch, ofGroup)
+                        : stored.rows(group, ofGroup));
     }
 
-    private Iterator<Object[]> rows(List<StoredRun> runs) {
-        return rows(new MergedSeries(Runs.byColumn(runs, fieldTypes), order, context));
+    private OrderedRows batch(MeasurementRead read, QueryContext ofBatch) {
+        StoredGroups some = new StoredGroups(bound, ofBatch);
+        List<MeasurementRead> few = new RowFetch(shards, ofBatch).of(List.of(read), rowsMax);
+        Iterator<GroupKey> keys = some.begin(few, null, false, plain, shards);
+        return keys.hasNext() ? some.rows(keys.next(), ofBatch) : some.merged(List.of());
     }
 
-    private Iterator<Object[]> rows(MergedSeries merged) {
+    private Iterator<Object[]> rows(OrderedRows merged) {
         RawRows rows = new RawRows(bound, merged);
         return plain == null ? rows : new PlainRows(plain, rows, merged);
     }
@@ -158,15 +136,10 @@ final class StoredSelect extends SelectRun {
             return Optional.empty();
         }
         groups();
-        if (heads == null) {
-            return Optional.empty();
-        }
-        boolean few = isFew(RawRows.lookedAt(bound.select())) || isFew(heads.longest());
-        return few
-                ? Optional.of(
-                        new HeadBlocks(
-                                heads, this::merged, blockOf(reads.get(0).measurement()), context))
-                : Optional.empty();
+        SeriesBlockBuilder block = blockOf(reads.get(0).measurement());
+        return stored.heads()
+                .filter(heads -> isFew(rowsMax) || isFew(heads.longest()))
+                .map(heads -> new HeadBlocks(heads, this::merged, block, context));
     }
 
     private static boolean isFew(long rows) {
@@ -175,7 +148,7 @@ final class StoredSelect extends SelectRun {
 
     private RowBlock merged(List<StoredRun> runs) {
         int rows = runs.stream().mapToInt(run -> run.times().length).sum();
-        return ((PlainRows) rows(runs)).nextBlock(rows);
+        return ((PlainRows) rows(stored.merged(runs))).nextBlock(rows);
     }
 
     /**

@@ -60,7 +60,13 @@ final class SubquerySource implements SeriesSource {
 
     private FoundMeasurement found(String name) {
         return new FoundMeasurement(
-                name, List.of(this), types(plan.outputTypes(name)), Set.of(), Set.of(), ownTags());
+                name,
+                List.of(this),
+                types(plan.outputTypes(name)),
+                Set.of(),
+                Set.of(),
+                ownTags(),
+                null);
     }
 
     /** Its columns that only show a tag. */

@@ -47,6 +47,19 @@ final class MeasurementNames {
         return names;
     }
 
+    /** Whether a condition means all that its comparisons pick, so that the first of each do. */
+    static boolean isUnion(Expr condition) {
+        if (condition instanceof Expr.Paren paren) {
+            return isUnion(paren.inner());
+        }
+        if (!(condition instanceof Expr.Binary binary)) {
+            return true;
+        }
+        return binary.operator() == Operator.OR
+                ? isUnion(binary.left()) && isUnion(binary.right())
+                : binary.operator() == Operator.EQ || binary.operator() == Operator.MATCHES;
+    }
+
     private SortedSet<String> compared(Expr.Binary binary) {
         if (!(binary.left() instanceof Expr.VarRef tag) || tag.name().equals("_name")) {
             return withSeries.apply(series(binary));

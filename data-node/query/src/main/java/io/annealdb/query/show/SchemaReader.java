@@ -88,19 +88,24 @@ final class SchemaReader implements AutoCloseable {
         return condition;
     }
 
-    /** Measurements that meet the condition, which must speak of tags alone. */
-    SortedSet<String> measurements(List<Source.Measurement> sources) {
+    /**
+     * Measurements that meet the condition, which must speak of tags alone.
+     *
+     * @param max only the first so many are needed; more may come
+     */
+    SortedSet<String> measurements(List<Source.Measurement> sources, int max) {
         List<Place> places = places(sources);
-        return new MeasurementNames(series -> withSeries(places, series)).meeting(condition);
+        int each = MeasurementNames.isUnion(condition) ? max : Integer.MAX_VALUE;
+        return new MeasurementNames(series -> withSeries(places, series, each)).meeting(condition);
     }
 
-    private SortedSet<String> withSeries(List<Place> places, SeriesPredicate series) {
+    private SortedSet<String> withSeries(List<Place> places, SeriesPredicate series, int max) {
         SortedSet<String> names = new TreeSet<>();
         for (Place place : places) {
             open.askMerged(
                     place.shards,
                     new Question.Measurements(
-                            new SeriesPredicate.All(List.of(place.measurement, series))),
+                            new SeriesPredicate.All(List.of(place.measurement, series)), max),
                     some -> addAll(some, names));
         }
         return names;

@@ -1,5 +1,7 @@
 package io.annealdb.query.show;
 
+import com.google.common.math.LongMath;
+import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.MetadataCatalog;
@@ -42,7 +44,12 @@ public final class SchemaTables {
             }
             List<Source.Measurement> sources =
                     show.source() == null ? List.of() : List.of(show.source());
-            List<String> names = List.copyOf(reader.measurements(sources));
+            int max =
+                    show.limit() == 0
+                            ? Integer.MAX_VALUE
+                            : Ints.saturatedCast(
+                                    LongMath.saturatedAdd(show.limit(), show.offset()));
+            List<String> names = List.copyOf(reader.measurements(sources, max));
             return table(
                     "measurements",
                     List.of("name"),

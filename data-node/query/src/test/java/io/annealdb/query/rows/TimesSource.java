@@ -64,7 +64,7 @@ final class TimesSource implements SeriesSource {
     static MeasurementRead read(List<TimesSource> sources, CompiledSelect select) {
         return new MeasurementRead(
                         new FoundMeasurement(
-                                "m", List.copyOf(sources), FIELDS, Set.of(), Set.of(), null),
+                                "m", List.copyOf(sources), FIELDS, Set.of(), Set.of(), null, null),
                         FIELDS,
                         select,
                         new MeasurementRead.Budget(0))

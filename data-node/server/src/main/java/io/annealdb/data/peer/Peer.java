@@ -95,6 +95,30 @@ public interface Peer extends ShardReads {
         return Optional.empty();
     }
 
+    /**
+     * The peer, with one call under way that answers the same request for several whole copies.
+     * That request, made for those shards in their order, is served by the call; anything else goes
+     * to the peer by itself, as everything does once it is closed. For one thread.
+     */
+    interface Batch extends ShardReads, AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Has the peer compute the totals of several shards in order, and does not wait.
+     *
+     * @return empty if the shards have to be asked one by one
+     */
+    default Optional<Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+        return Optional.empty();
+    }
+
+    /** The same for a scan. */
+    default Optional<Batch> sendBatch(List<ShardId> inOrder, ShardContent.Scan scan) {
+        return Optional.empty();
+    }
+
     /** Fails with a {@link PeerException} at the latest at the write timeout. */
     CompletableFuture<ReplicaReply> write(ShardWrite write);
 

@@ -1,6 +1,7 @@
 package io.annealdb.data.query;
 
 import io.annealdb.data.image.ClusterView;
+import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.ShardReads;
 import io.annealdb.image.DatabaseInfo;
@@ -10,10 +11,12 @@ import io.annealdb.image.ShardInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
@@ -27,7 +30,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The shards of the cluster as queries see them. Any thread may use it. */
@@ -117,6 +122,38 @@ final class ClusterShards {
             while (!left.isEmpty()) {
                 left = askOwners(left, question, oneByOne);
             }
+        }
+
+        @Override
+        public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+            return prefetch(inOrder, (peer, ids) -> peer.sendBatch(ids, question));
+        }
+
+        @Override
+        public Prefetch prefetch(List<ShardSource> inOrder, ShardContent.Scan scan) {
+            return prefetch(inOrder, (peer, ids) -> peer.sendBatch(ids, scan));
+        }
+
+        private Prefetch prefetch(
+                List<ShardSource> inOrder,
+                BiFunction<Peer, List<ShardId>, Optional<Peer.Batch>> send) {
+            Map<NodeId, List<FailoverShardSource>> byOwner =
+                    inOrder.stream()
+                            .filter(this::isElsewhere)
+                            .map(FailoverShardSource.class::cast)
+                            .collect(Collectors.groupingBy(FailoverShardSource::wholeOwner));
+            List<Peer.Batch> batches = new ArrayList<>();
+            byOwner.forEach(
+                    (owner, shards) -> {
+                        List<ShardId> ids = shards.stream().map(FailoverShardSource::id).toList();
+                        Optional<Peer.Batch> batch =
+                                readings.query().call(() -> send.apply(peers.peer(owner), ids));
+                        if (batch.isPresent()) {
+                            batches.add(batch.get());
+                            shards.forEach(shard -> shard.readThrough(batch.get()));
+                        }
+                    });
+            return () -> batches.forEach(Peer.Batch::close);
         }
 
         @Override

@@ -55,6 +55,9 @@ final class FailoverShardSource implements ShardSource {
     /** Whether an owner has said that it is none: the others may be owners of old as well. */
     private boolean outdated;
 
+    /** The call that has this shard's answer among others; null without one. */
+    private Peer.Batch batch;
+
     private boolean asItIs;
     private boolean nobody;
     private String lastTrouble = "no owner answers queries";
@@ -119,8 +122,8 @@ final class FailoverShardSource implements ShardSource {
     }
 
     @Override
-    public boolean isWithin(long minTime, long maxTime) {
-        return minTime <= times.start() && times.end() - 1 <= maxTime;
+    public TimeRange times() {
+        return times;
     }
 
     /** Whole from one owner: what one that fails has held is given back. */
@@ -162,7 +165,7 @@ final class FailoverShardSource implements ShardSource {
     <T> T read(BiFunction<ShardReads, Boolean, T> question, Supplier<T> whenNobody) {
         while (choose()) {
             try {
-                return readings.query().call(() -> question.apply(reads.apply(current), asItIs));
+                return readings.query().call(() -> question.apply(copy(), asItIs));
             } catch (PeerException
                     | RefusedException
                     | DamagedException
@@ -171,6 +174,15 @@ final class FailoverShardSource implements ShardSource {
             }
         }
         return whenNobody.get();
+    }
+
+    private ShardReads copy() {
+        return batch != null ? batch : reads.apply(current);
+    }
+
+    /** Reads the current owner through a call for several shards, until that owner fails. */
+    void readThrough(Peer.Batch ofCurrentOwner) {
+        batch = ofCurrentOwner;
     }
 
     /**
@@ -189,6 +201,7 @@ final class FailoverShardSource implements ShardSource {
         lastTrouble = "cannot be read whole: " + failure.getMessage();
         failed.add(owner);
         current = null;
+        batch = null;
         outdated |=
                 failure instanceof NotOwnerException
                         || failure instanceof PeerException peer
@@ -256,6 +269,9 @@ final class FailoverShardSource implements ShardSource {
     public void close() {
         for (ResumingScan scan : List.copyOf(scans)) {
             scan.close();
+        }
+        if (batch != null) {
+            batch.close();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.annealdb.data.query;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
+import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.time.Duration;
@@ -61,8 +62,8 @@ final class MeasuredShard implements ShardSource {
     }
 
     @Override
-    public boolean isWithin(long minTime, long maxTime) {
-        return shard.isWithin(minTime, maxTime);
+    public TimeRange times() {
+        return shard.times();
     }
 
     @Override

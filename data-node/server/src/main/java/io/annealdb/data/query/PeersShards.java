@@ -86,7 +86,7 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
 
     private void askAll(Question<A> question, ShardReadings readings) {
         List<ShardId> shards = List.copyOf(open.keySet());
-        boolean together = shards.size() > 1 && !(question instanceof Question.Totals);
+        boolean together = shards.size() > 1;
         boolean planned =
                 question instanceof Question.Planned || question instanceof Question.PlannedScan;
         if (together || planned) {

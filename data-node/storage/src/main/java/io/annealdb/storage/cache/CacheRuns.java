@@ -65,6 +65,22 @@ public final class CacheRuns {
         return ordered(cache, places, first, sorted, lastPlace);
     }
 
+    /** Whether there is any row with a place below {@code mark}. */
+    public static boolean any(RowCache cache, CachedSeries series, long mark) {
+        long place = series.tail;
+        while (place >= mark) {
+            place = cache.before(place);
+        }
+        return place != CachedSeries.NO_ROW;
+    }
+
+    /** As many as {@link #gather} gives; perhaps with those that came after the mark. */
+    public static int count(RowCache cache, CachedSeries series, long mark, long from, long to) {
+        return series.isWithin(from, to)
+                ? series.rows
+                : gather(cache, series, mark, from, to).rows();
+    }
+
     /**
      * Rows that are stamped above a clock value.
      *

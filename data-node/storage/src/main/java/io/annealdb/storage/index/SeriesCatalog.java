@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -179,9 +180,9 @@ final class SeriesCatalog {
                 });
     }
 
-    /** The measurements of some series. */
-    SortedSet<String> measurements(RoaringBitmap some) {
-        SortedSet<String> found = new TreeSet<>();
+    /** The first so many measurements of some series. */
+    SortedSet<String> measurements(RoaringBitmap some, int max) {
+        NavigableSet<String> found = new TreeSet<>();
         forEachSet(
                 set ->
                         forEachName(
@@ -192,7 +193,7 @@ final class SeriesCatalog {
                                 null,
                                 name -> {
                                     found.add(name);
-                                    return true;
+                                    return found.size() <= max || !found.pollLast().equals(name);
                                 }));
         return found;
     }

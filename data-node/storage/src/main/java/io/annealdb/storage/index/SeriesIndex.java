@@ -450,9 +450,9 @@ public final class SeriesIndex implements Closeable {
         return catalog.tagKeys(some);
     }
 
-    /** The measurements of some series. */
-    public SortedSet<String> measurements(RoaringBitmap some) {
-        return catalog.measurements(some);
+    /** The first so many measurements of some series. */
+    public SortedSet<String> measurements(RoaringBitmap some, int max) {
+        return catalog.measurements(some, max);
     }
 
     /**

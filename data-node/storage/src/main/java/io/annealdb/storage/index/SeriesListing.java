@@ -1,6 +1,7 @@
 package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.series.KeyReader;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.SeriesFile;
@@ -29,6 +30,14 @@ public final class SeriesListing implements Closeable {
     void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
         newest.forEach(keys -> keys.forEach(some, visitor));
         files.forEach(file -> file.forEach(some, after, visitor));
+    }
+
+    /** How many some series are, in a form that can be merged with the counts of other nodes. */
+    public SeriesSketch sketch(RoaringBitmap some) {
+        SeriesSketch sketch = new SeriesSketch();
+        newest.forEach(keys -> keys.forEach(some, KeyVisitor.adding(sketch)));
+        files.forEach(file -> file.count(some, sketch));
+        return sketch;
     }
 
     /** Some series, in the order of their keys; without those that came later. */

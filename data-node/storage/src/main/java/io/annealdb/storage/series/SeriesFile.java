@@ -1,6 +1,7 @@
 package io.annealdb.storage.series;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
@@ -35,6 +36,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     private final long bytes;
     private final long numbersBytes;
     private volatile KeyFilter filter;
+    private volatile LeastHashes leastHashes;
 
     private SeriesFile(String path, Directory.ReadFile file, Runnable whenDamaged)
             throws IOException {
@@ -89,7 +91,9 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
 
     /** Heap taken, about. */
     public long heapBytes() {
-        return numbersBytes + (filter == null ? 0 : filter.heapBytes());
+        return numbersBytes
+                + (filter == null ? 0 : filter.heapBytes())
+                + (leastHashes == null ? 0 : leastHashes.heapBytes());
     }
 
     private KeyFilter filter() {
@@ -189,6 +193,23 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
                 }
             }
         }
+    }
+
+    /** Adds those of its series that are among some to a sketch. */
+    public void count(RoaringBitmap some, SeriesSketch sketch) {
+        long here = RoaringBitmap.andCardinality(some, numbers);
+        long all = numbers.getLongCardinality();
+        if (all > LeastHashes.KEPT && here * LeastHashes.KEPT > all * SeriesSketch.KEPT) {
+            if (leastHashes == null) {
+                leastHashes = new LeastHashes(keys.cursor(), all);
+            }
+            long[] least = leastHashes.of(some);
+            if (least.length >= SeriesSketch.KEPT) {
+                sketch.addAll(here, least);
+                return;
+            }
+        }
+        forEach(some, null, KeyVisitor.adding(sketch));
     }
 
     @Override

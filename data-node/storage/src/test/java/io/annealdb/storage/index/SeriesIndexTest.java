@@ -303,7 +303,9 @@ class SeriesIndexTest {
                 measurements.add(key.measurement());
                 key.tags().forEach((t, v) -> values.add(new TagValue(key.measurement(), t, v)));
             }
-            assertThat(index.measurements(some)).isEqualTo(measurements);
+            assertThat(index.measurements(some, Integer.MAX_VALUE)).isEqualTo(measurements);
+            assertThat(index.measurements(some, 2))
+                    .containsExactlyElementsOf(measurements.stream().limit(2).toList());
             assertThat(index.tagKeys(some).keySet()).isEqualTo(measurements);
             assertThat(index.tagKeys(some).values()).allMatch(Set.of("dc", "host")::equals);
             List<TagValue> listed = new ArrayList<>();

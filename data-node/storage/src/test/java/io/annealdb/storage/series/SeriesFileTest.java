@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.SimulatedDirectory;
@@ -100,6 +101,25 @@ class SeriesFileTest {
                                     .filter(value -> value.compareTo(after) > 0)
                                     .limit(10)
                                     .toList());
+        }
+    }
+
+    @Test
+    void theLeastHashesCountAsAllKeysDo() throws IOException {
+        int size = 2 * LeastHashes.KEPT;
+        Map<String, Integer> values = new TreeMap<>();
+        for (int number = 0; number < size; number++) {
+            values.put("v" + number, number);
+        }
+        SeriesFile file = write("f.series", values);
+        for (int count : new int[] {size, size / 2, size / 4 + 10, 100}) {
+            SeriesSketch expected = new SeriesSketch();
+            for (int number = 0; number < count; number++) {
+                expected.add(key("v" + number));
+            }
+            SeriesSketch counted = new SeriesSketch();
+            file.count(RoaringBitmap.bitmapOfRange(0, count), counted);
+            assertThat(counted).isEqualTo(expected);
         }
     }
 

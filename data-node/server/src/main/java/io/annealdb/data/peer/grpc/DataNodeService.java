@@ -10,7 +10,9 @@ import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.image.repair.RootsCodec;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.CopyChunk;
@@ -40,6 +42,7 @@ import io.annealdb.proto.PlannedReply;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.PushChunk;
 import io.annealdb.proto.PushReply;
+import io.annealdb.proto.ReadShardsRequest;
 import io.annealdb.proto.RepairAnswer;
 import io.annealdb.proto.RepairQuestion;
 import io.annealdb.proto.ResetOrder;
@@ -65,6 +68,7 @@ import io.annealdb.proto.VersionsRequest;
 import io.annealdb.proto.WhisperProto;
 import io.annealdb.proto.WriteReply;
 import io.annealdb.proto.WriteRequest;
+import io.annealdb.query.exec.Question;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles;
@@ -144,26 +148,42 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     @Override
     public void scan(ScanRequest request, StreamObserver<ScanChunk> out) {
-        ShardId shard = new ShardId(request.getShardId());
-        stream(
-                out,
-                checkpoint ->
-                        EncodedRuns.of(
-                                node.scan(
-                                        shard, ReadMessages.decode(request), request.getAsItIs())));
+        stream(out, checkpoint -> rows(request).apply(new ShardId(request.getShardId())));
+    }
+
+    private Function<ShardId, EncodedRuns> rows(ScanRequest request) {
+        ShardContent.Scan scan = ReadMessages.decode(request);
+        return shard -> EncodedRuns.of(node.scan(shard, scan, request.getAsItIs()));
     }
 
     @Override
     public void totals(TotalsRequest request, StreamObserver<ScanChunk> out) {
         stream(
                 out,
-                checkpoint ->
-                        EncodedRuns.of(
-                                node.ask(
-                                        new ShardId(request.getShardId()),
-                                        ReadMessages.decode(request),
-                                        request.getAsItIs(),
-                                        bytes -> checkpoint.run())));
+                checkpoint -> totals(request, checkpoint).apply(new ShardId(request.getShardId())));
+    }
+
+    private Function<ShardId, EncodedRuns> totals(TotalsRequest request, Runnable checkpoint) {
+        Question.Totals question = ReadMessages.decode(request);
+        return shard ->
+                EncodedRuns.of(
+                        node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run()));
+    }
+
+    @Override
+    public void readShards(ReadShardsRequest request, StreamObserver<ScanChunk> out) {
+        stream(
+                out,
+                checkpoint -> {
+                    Function<ShardId, EncodedRuns> read =
+                            switch (request.getReadCase()) {
+                                case SCAN -> rows(request.getScan());
+                                case TOTALS -> totals(request.getTotals(), checkpoint);
+                                case READ_NOT_SET ->
+                                        throw new MalformedException("a read of a later release");
+                            };
+                    return EncodedRuns.of(new RunsOfShards(request.getShardIdsList(), read));
+                });
     }
 
     @Override

@@ -4,16 +4,28 @@ import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.points.codec.ColumnsCodec;
 import io.annealdb.query.exec.GroupTotals;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** What a stream of chunks carries, run by run. */
 final class EncodedRuns implements Iterator<byte[]>, AutoCloseable {
     private final Iterator<byte[]> runs;
     private final Runnable release;
+    private final BooleanSupplier pauses;
 
     private EncodedRuns(Iterator<byte[]> runs, Runnable release) {
+        this(runs, release, () -> false);
+    }
+
+    private EncodedRuns(Iterator<byte[]> runs, Runnable release, BooleanSupplier pauses) {
         this.runs = runs;
         this.release = release;
+        this.pauses = pauses;
+    }
+
+    /** Those of several shards; each shard's are sent before the next is read. */
+    static EncodedRuns of(RunsOfShards shards) {
+        return new EncodedRuns(shards, shards::close, shards::isBetweenShards);
     }
 
     /** Rows, encoded as they are read. */
@@ -57,6 +69,11 @@ final class EncodedRuns implements Iterator<byte[]>, AutoCloseable {
     @Override
     public byte[] next() {
         return runs.next();
+    }
+
+    /** Whether the runs so far should be sent without waiting for a full chunk. */
+    boolean pauses() {
+        return pauses.getAsBoolean();
     }
 
     @Override

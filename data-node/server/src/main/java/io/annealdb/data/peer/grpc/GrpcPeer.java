@@ -294,6 +294,16 @@ final class GrpcPeer implements Peer {
         return questions.send(shards, question);
     }
 
+    @Override
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+        return RemoteBatch.send(this, inOrder, question);
+    }
+
+    @Override
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, ShardContent.Scan scan) {
+        return RemoteBatch.send(this, inOrder, scan);
+    }
+
     /** As {@link PeerQuestions#keepConnected}. */
     void keepConnected() {
         questions.keepConnected();

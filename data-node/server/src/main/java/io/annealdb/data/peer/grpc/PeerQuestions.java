@@ -272,17 +272,10 @@ final class PeerQuestions {
 
     private GroupTotals totals(
             ShardId shard, Question.Totals question, boolean asItIs, Holding holding) {
-        GroupTotals totals = new GroupTotals(question.what(), holding);
         try (RemoteScan parts =
                 RemoteScan.start(
                         node, peer.channel(), ReadMessages.encode(shard, question, asItIs))) {
-            while (parts.hasNext()) {
-                holding.accept(0);
-                totals.merge(GroupTotals.decode(question.what(), parts.nextBytes()));
-            }
-            return totals;
-        } catch (MalformedException e) {
-            throw Failures.peer(node, e);
+            return ReadMessages.totals(node, question, parts.bytes(), holding);
         }
     }
 

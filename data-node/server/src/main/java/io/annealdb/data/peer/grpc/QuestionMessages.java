@@ -62,10 +62,14 @@ final class QuestionMessages {
                             QuestionCase.MEASUREMENTS,
                             false,
                             (question, out) ->
-                                    out.setMeasurements(ReadMessages.encode(question.where())),
+                                    out.setMeasurements(ReadMessages.encode(question.where()))
+                                            .setMeasurementsMax(question.max()),
                             request ->
                                     new Question.Measurements(
-                                            ReadMessages.predicate(request.getMeasurements())),
+                                            ReadMessages.predicate(request.getMeasurements()),
+                                            request.getMeasurementsMax() > 0
+                                                    ? request.getMeasurementsMax()
+                                                    : Integer.MAX_VALUE),
                             (names, out) -> out.addAllMeasurements(names),
                             (question, parts) -> new TreeSet<>(parts.get(0).getMeasurementsList())),
                     new Form<Question.TagKeys, SortedMap<String, SortedSet<String>>>(

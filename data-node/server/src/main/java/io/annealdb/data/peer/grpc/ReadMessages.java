@@ -3,16 +3,23 @@ package io.annealdb.data.peer.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.points.FieldRange;
+import io.annealdb.points.NodeId;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.codec.ColumnsCodec;
+import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
+import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import java.util.Iterator;
 
 /** Scans and totals as messages. */
 final class ReadMessages {
@@ -72,6 +79,30 @@ final class ReadMessages {
         return new Question.Totals(
                 predicate(request.getPredicate()),
                 Aggregation.decode(request.getAggregation().toByteArray()));
+    }
+
+    /** Merges the parts in which a node has sent totals. */
+    static GroupTotals totals(
+            NodeId node, Question.Totals question, Iterator<byte[]> parts, Holding holding) {
+        GroupTotals totals = new GroupTotals(question.what(), holding);
+        try {
+            while (parts.hasNext()) {
+                holding.accept(0);
+                totals.merge(GroupTotals.decode(question.what(), parts.next()));
+            }
+            return totals;
+        } catch (MalformedException e) {
+            throw Failures.peer(node, e);
+        }
+    }
+
+    /** A run of rows that a node has sent. */
+    static SeriesColumns rows(NodeId node, byte[] run) {
+        try {
+            return ColumnsCodec.decode(run, 0, run.length);
+        } catch (MalformedException e) {
+            throw Failures.peer(node, e);
+        }
     }
 
     private static FieldRangeProto encode(FieldRange range) {

@@ -1,14 +1,15 @@
 package io.annealdb.data.peer.grpc;
 
+import com.google.common.collect.AbstractIterator;
 import com.google.protobuf.ByteString;
 import io.annealdb.data.peer.ColumnStream;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.codec.ColumnsCodec;
-import io.annealdb.points.codec.MalformedException;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.NamesRequest;
+import io.annealdb.proto.ReadShardsRequest;
 import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
@@ -71,14 +72,27 @@ final class RemoteScan implements ColumnStream {
                 answer -> DataNodeGrpc.newStub(channel).namesOfShards(request, answer));
     }
 
+    /** The same of several shards in order; it does not wait, so a refusal is thrown later. */
+    static RemoteScan send(NodeId node, Channel channel, ReadShardsRequest request) {
+        return RemoteScan.<ReadShardsRequest>send(
+                node,
+                SILENCE_MAX,
+                answer -> DataNodeGrpc.newStub(channel).readShards(request, answer));
+    }
+
     private static <Q> RemoteScan start(
+            NodeId node, Duration silenceMax, Consumer<AskedChunks<Q>> call) {
+        RemoteScan scan = send(node, silenceMax, call);
+        scan.hasNext();
+        return scan;
+    }
+
+    private static <Q> RemoteScan send(
             NodeId node, Duration silenceMax, Consumer<AskedChunks<Q>> call) {
         Context.CancellableContext context = Context.current().withCancellation();
         AskedChunks<Q> chunks = new AskedChunks<>(silenceMax);
         context.run(() -> call.accept(chunks));
-        RemoteScan scan = new RemoteScan(node, context, chunks);
-        scan.hasNext();
-        return scan;
+        return new RemoteScan(node, context, chunks);
     }
 
     @Override
@@ -107,14 +121,23 @@ final class RemoteScan implements ColumnStream {
         return runs.next().toByteArray();
     }
 
+    /** The runs as they were sent. */
+    Iterator<byte[]> bytes() {
+        return new AbstractIterator<>() {
+            @Override
+            protected byte[] computeNext() {
+                return RemoteScan.this.hasNext() ? nextBytes() : endOfData();
+            }
+        };
+    }
+
     @Override
     public SeriesColumns next() {
-        byte[] run = nextBytes();
         try {
-            return ColumnsCodec.decode(run, 0, run.length);
-        } catch (MalformedException e) {
+            return ReadMessages.rows(node, nextBytes());
+        } catch (PeerException e) {
             close();
-            throw Failures.peer(node, e);
+            throw e;
         }
     }
 

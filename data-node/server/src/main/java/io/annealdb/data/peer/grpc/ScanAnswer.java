@@ -73,7 +73,7 @@ final class ScanAnswer {
                 goesOn();
                 chunk.addRuns(UnsafeByteOperations.unsafeWrap(run));
                 bytes += run.length;
-                if (bytes >= CHUNK_BYTES) {
+                if (bytes >= CHUNK_BYTES || runs.pauses()) {
                     if (!gate.await(stream, stream::isCancelled, 0)) {
                         return;
                     }

@@ -65,6 +65,7 @@ class QuestionMessagesTest {
     @Test
     void everyQuestionAndItsAnswerArriveAsTheyWereSent() {
         travels(new Question.Measurements(SOME), new TreeSet<>(Set.of("cpu", "mem")));
+        travels(new Question.Measurements(SOME, 1), new TreeSet<>(Set.of("cpu")));
         SeriesSketch sketch = new SeriesSketch();
         sketch.add(KEY);
         travels(new Question.SeriesCount(SOME, true), sketch);

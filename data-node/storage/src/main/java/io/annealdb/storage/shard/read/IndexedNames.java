@@ -8,6 +8,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.index.SeriesListing;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,7 +27,12 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedSet<String> measurements(SeriesPredicate predicate) {
-        return index.measurements(visible(predicate));
+        return firstMeasurements(predicate, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public SortedSet<String> firstMeasurements(SeriesPredicate predicate, int max) {
+        return index.measurements(visible(predicate), max);
     }
 
     @Override
@@ -49,9 +55,9 @@ public abstract class IndexedNames implements NameSource {
         if (alone) {
             return new SeriesSketch(found.getLongCardinality());
         }
-        SeriesSketch sketch = new SeriesSketch();
-        index.forEachKey(found, (key, id) -> sketch.add(key));
-        return sketch;
+        try (SeriesListing all = index.listing()) {
+            return all.sketch(found);
+        }
     }
 
     @Override

@@ -108,8 +108,8 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     private Candidates candidates(SeriesPredicate predicate, RoaringBitmap found) {
-        if (found.getCardinality() >= LISTED_MIN) {
-            found.and(held());
+        if (!isLookedFor(found)) {
+            keepHeld(found);
         }
         KeysInMemory known = index.keysInMemory();
         lastPredicate = predicate;
@@ -141,6 +141,22 @@ public final class LocalView extends IndexedNames implements ShardView {
         return ids;
     }
 
+    /** Whether series are looked for in caches by their keys, because listing these costs more. */
+    private boolean isLookedFor(RoaringBitmap series) {
+        return series.getCardinality() < LISTED_MIN && snapshot.hasCachedRows();
+    }
+
+    /** Leaves out the series that the shard holds nothing of. */
+    private void keepHeld(RoaringBitmap series) {
+        if (series.getCardinality() >= LISTED_MIN || snapshot.hasCachedRows()) {
+            series.and(held());
+            return;
+        }
+        RoaringBitmap absent = series.clone();
+        snapshot.files().forEach(file -> absent.andNot(file.file().ids()));
+        series.andNot(absent);
+    }
+
     private boolean visible(Candidate series) {
         if (snapshot.deletesFor(series.key(), Long.MIN_VALUE, Long.MAX_VALUE).isEmpty()) {
             return inFile(series) || inCache(series);
@@ -156,10 +172,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private boolean inCache(Candidate series) {
         for (Snapshot.Part part : snapshot.caches()) {
             CachedSeries held = part.held(series.key());
-            if (held != null
-                    && !CacheRuns.gather(
-                                    part.cache(), held, part.mark(), Long.MIN_VALUE, Long.MAX_VALUE)
-                            .isEmpty()) {
+            if (held != null && CacheRuns.any(part.cache(), held, part.mark())) {
                 return true;
             }
         }
@@ -171,10 +184,13 @@ public final class LocalView extends IndexedNames implements ShardView {
     public RoaringBitmap visible(SeriesPredicate predicate) {
         RoaringBitmap found = select(predicate);
         RoaringBitmap doubtful = new RoaringBitmap();
-        if (found.getCardinality() < LISTED_MIN) {
+        if (isLookedFor(found)) {
             doubtful.or(found);
+            if (!hasDeletes()) {
+                snapshot.files().forEach(file -> doubtful.andNot(file.file().ids()));
+            }
         } else {
-            found.and(held());
+            keepHeld(found);
             snapshot.deletes().forEach(delete -> doubtful.or(index.select(delete.series())));
             doubtful.and(found);
         }
@@ -195,7 +211,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         }
         RoaringBitmap found = select(predicate);
         if (found.getCardinality() > max) {
-            found.and(held());
+            keepHeld(found);
         }
         if (found.getCardinality() > max) {
             return false;
@@ -229,7 +245,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         for (Snapshot.Part part : snapshot.caches()) {
             CachedSeries held = part.held(series.key());
             if (held != null) {
-                rows += CacheRuns.gather(part.cache(), held, part.mark(), minTime, maxTime).rows();
+                rows += CacheRuns.count(part.cache(), held, part.mark(), minTime, maxTime);
             }
         }
         return new ScanCost(0, rows, 0, 0, 0);
@@ -298,6 +314,9 @@ public final class LocalView extends IndexedNames implements ShardView {
             return List.of();
         }
         Candidates series = candidates(scan.series());
+        if (series.size() == 0) {
+            return List.of();
+        }
         Map<String, ScanLanes> lanesOf = new HashMap<>();
         for (String name : series.measurements()) {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));

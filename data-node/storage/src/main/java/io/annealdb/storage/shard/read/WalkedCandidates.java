@@ -77,7 +77,7 @@ final class WalkedCandidates implements Candidates {
 
     @Override
     public Set<String> measurements() {
-        return index.measurements(numbers);
+        return index.measurements(numbers, Integer.MAX_VALUE);
     }
 
     @Override

@@ -53,6 +53,10 @@ public record Snapshot(
         }
     }
 
+    public boolean hasCachedRows() {
+        return activeMark > 0 || flushingMark > 0;
+    }
+
     public List<Part> caches() {
         List<Part> parts = new ArrayList<>(2);
         if (flushing != null) {

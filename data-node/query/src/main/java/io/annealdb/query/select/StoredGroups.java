@@ -1,0 +1,105 @@
+package io.annealdb.query.select;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.StoredColumns;
+import io.annealdb.query.StoredRun;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.GroupHeads;
+import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
+import io.annealdb.query.rows.RowOrder;
+import io.annealdb.query.rows.Runs;
+import io.annealdb.query.rows.SeriesGroups;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The groups of a {@link StoredSelect} in some sources, and the rows of each: out of one scan where
+ * groups have few rows, else read group by group. For one thread.
+ */
+final class StoredGroups {
+    private final BoundSelect bound;
+    private final RowOrder order;
+    private final FieldType[] fieldTypes;
+    private final long rowsMax;
+    private final QueryContext context;
+    private SeriesGroups members; // where groups are read one by one; else null
+    private GroupHeads heads; // where few rows of each group are needed; else null
+
+    StoredGroups(BoundSelect bound, QueryContext context) {
+        this.bound = bound;
+        this.order = RowOrder.of(bound);
+        this.fieldTypes =
+                bound.columns().stream()
+                        .filter(ColumnRef::field)
+                        .map(ColumnRef::type)
+                        .toArray(FieldType[]::new);
+        this.rowsMax = RawRows.lookedAt(bound.select());
+        this.context = context;
+    }
+
+    /**
+     * Reads what must be known before the first row; once.
+     *
+     * @param listed the groups, where series are counted or sliced; else null
+     * @param several whether FROM names several measurements
+     * @param plain what the answer shows of the rows; null where it computes something
+     * @return the groups in the order of the answer
+     */
+    Iterator<GroupKey> begin(
+            List<MeasurementRead> reads,
+            SeriesGroups listed,
+            boolean several,
+            StoredColumns plain,
+            OpenShards shards) {
+        // Rows that are read together have one type a column.
+        boolean oneType = bound.columns().stream().noneMatch(ColumnRef::asStored);
+        if (oneType && readTogether(reads, several)) {
+            Set<GroupKey> wanted = listed == null ? null : listed.keys();
+            GroupHeads first =
+                    new GroupHeads(
+                            reads, bound, wanted, plain, fieldTypes, order, rowsMax, context);
+            if (first.read()) {
+                heads = first;
+                return heads;
+            }
+        }
+        members = listed != null ? listed : new SeriesGroups(reads, bound, shards, context);
+        return GroupKey.ordered(members.keys().toArray(GroupKey[]::new), bound.select().ascending())
+                .iterator();
+    }
+
+    /**
+     * Whether the rows of all groups may come out of one scan: not those of a single group, which
+     * are merged as they come, unless few are wanted; and not if each group's scan would end early.
+     */
+    private boolean readTogether(List<MeasurementRead> reads, boolean several) {
+        return rowsMax == Long.MAX_VALUE
+                ? (!bound.dimensions().isEmpty() || several)
+                        && reads.stream().allMatch(MeasurementRead::rereadable)
+                : reads.stream().allMatch(read -> read.everyRowCounts() && read.limitable());
+    }
+
+    /** Empty unless all groups come out of one scan. */
+    Optional<GroupHeads> heads() {
+        return Optional.ofNullable(heads);
+    }
+
+    /** The rows of the group that was given last. */
+    OrderedRows rows(GroupKey group, QueryContext ofGroup) {
+        return heads != null
+                ? merged(heads.runs())
+                : new MergedSeries(members.parts(group), order, rowsMax, ofGroup);
+    }
+
+    OrderedRows merged(List<StoredRun> runs) {
+        return new MergedSeries(Runs.byColumn(runs, fieldTypes), order, context);
+    }
+}

@@ -1,0 +1,201 @@
+package io.annealdb.data.peer.grpc;
+
+import com.google.common.collect.AbstractIterator;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.annealdb.data.peer.ColumnStream;
+import io.annealdb.data.peer.Peer;
+import io.annealdb.data.peer.PeerException;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.ShardContent;
+import io.annealdb.points.ShardId;
+import io.annealdb.proto.ReadShardsRequest;
+import io.annealdb.proto.ScanRequest;
+import io.annealdb.proto.ShardEnd;
+import io.annealdb.proto.TotalsRequest;
+import io.annealdb.query.Holding;
+import io.annealdb.query.exec.Question;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The receiving end of {@link RunsOfShards}. The peer works ahead as far as the flow control of one
+ * stream lets it. A peer of an earlier release does not know the call, and is asked shard by shard.
+ * For one thread.
+ */
+final class RemoteBatch implements Peer.Batch {
+    private final GrpcPeer peer;
+    private final Object request;
+    private final Deque<ShardId> left;
+    private final RemoteScan stream;
+    private Segment reading; // null between two shards
+
+    /** Why the whole call has failed; it stands for all shards that are left. */
+    private PeerException broken;
+
+    private RemoteBatch(GrpcPeer peer, Object request, List<ShardId> shards, RemoteScan stream) {
+        this.peer = peer;
+        this.request = request;
+        this.left = new ArrayDeque<>(shards);
+        this.stream = stream;
+    }
+
+    static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, Question.Totals totals) {
+        TotalsRequest read = ReadMessages.encode(shards.get(0), totals, false);
+        return send(peer, shards, totals, ReadShardsRequest.newBuilder().setTotals(read));
+    }
+
+    static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, ShardContent.Scan scan) {
+        ScanRequest read = ReadMessages.encode(shards.get(0), scan, false);
+        return send(peer, shards, scan, ReadShardsRequest.newBuilder().setScan(read));
+    }
+
+    private static Optional<Peer.Batch> send(
+            GrpcPeer peer,
+            List<ShardId> shards,
+            Object request,
+            ReadShardsRequest.Builder message) {
+        shards.forEach(shard -> message.addShardIds(shard.value()));
+        try {
+            RemoteScan stream = RemoteScan.send(peer.node(), peer.channel(), message.build());
+            return Optional.of(new RemoteBatch(peer, request, shards, stream));
+        } catch (PeerException e) {
+            return Optional.empty(); // asked alone, the first shard fails the same way
+        }
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // totals are what is asked for then
+    public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
+        Optional<Segment> segment = asItIs ? Optional.empty() : begin(shard, question);
+        if (segment.isEmpty()) {
+            return peer.ask(shard, question, asItIs, holding);
+        }
+        try (Segment parts = segment.get()) {
+            return (A) ReadMessages.totals(peer.node(), (Question.Totals) question, parts, holding);
+        }
+    }
+
+    @Override
+    public ColumnStream scan(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
+        Optional<Segment> segment = asItIs ? Optional.empty() : begin(shard, scan);
+        return segment.isEmpty() ? peer.scan(shard, scan, asItIs) : new Rows(segment.get());
+    }
+
+    /** Empty if the call does not have that answer next. */
+    private Optional<Segment> begin(ShardId shard, Object asked) {
+        if (asked != request || !left.contains(shard)) {
+            return Optional.empty();
+        }
+        if (broken != null) {
+            throw broken;
+        }
+        if (reading != null || !left.remove().equals(shard)) {
+            close();
+            return Optional.empty();
+        }
+        Segment segment = new Segment(shard);
+        reading = segment;
+        try {
+            segment.hasNext();
+            return Optional.of(segment);
+        } catch (PeerException e) {
+            if (!GrpcPeer.isUnknownCall(e)) {
+                throw e;
+            }
+            close();
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        left.clear();
+        stream.close();
+    }
+
+    /** The runs of one shard. Closed before their end, it gives up the call. */
+    private final class Segment extends AbstractIterator<byte[]> implements AutoCloseable {
+        private final ShardId shard;
+
+        Segment(ShardId shard) {
+            this.shard = shard;
+        }
+
+        @Override
+        protected byte[] computeNext() {
+            ShardEnd end;
+            try {
+                byte[] run = nextRun();
+                if (run.length > 0) {
+                    return run;
+                }
+                end = end(nextRun());
+            } catch (PeerException e) {
+                broken = e;
+                reading = null;
+                stream.close();
+                throw e;
+            }
+            reading = null;
+            if (end.getFailure() != 0) {
+                throw Failures.peer(peer.node(), end.getFailure(), end.getWhy());
+            }
+            return endOfData();
+        }
+
+        private byte[] nextRun() {
+            if (!stream.hasNext()) {
+                throw failure("ends its answer before the end of shard " + shard);
+            }
+            return stream.nextBytes();
+        }
+
+        private ShardEnd end(byte[] run) {
+            try {
+                ShardEnd end = ShardEnd.parseFrom(run);
+                if (end.getShardId() != shard.value()) {
+                    throw failure("answers for shard " + end.getShardId() + ", not " + shard);
+                }
+                return end;
+            } catch (InvalidProtocolBufferException e) {
+                throw Failures.peer(peer.node(), e);
+            }
+        }
+
+        private PeerException failure(String what) {
+            return new PeerException(peer.node(), PeerException.Kind.FAILED, what);
+        }
+
+        @Override
+        public void close() {
+            if (reading == this) {
+                RemoteBatch.this.close();
+            }
+        }
+    }
+
+    private final class Rows implements ColumnStream {
+        private final Segment runs;
+
+        Rows(Segment runs) {
+            this.runs = runs;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return runs.hasNext();
+        }
+
+        @Override
+        public SeriesColumns next() {
+            return ReadMessages.rows(peer.node(), runs.next());
+        }
+
+        @Override
+        public void close() {
+            runs.close();
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.annealdb.data.peer.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.annealdb.data.peer.ColumnStream;
+import io.annealdb.data.peer.Peer;
+import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.RefusedException;
+import io.annealdb.data.peer.ShardReads;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
+import io.annealdb.points.ShardId;
+import io.annealdb.points.codec.ColumnsCodec;
+import io.annealdb.proto.DataNodeGrpc;
+import io.annealdb.proto.ReadShardsRequest;
+import io.annealdb.proto.ScanChunk;
+import io.annealdb.proto.ScanRequest;
+import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.plan.CallSpec;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.plan.ReadTimes;
+import io.annealdb.query.plan.TimeBuckets;
+import io.annealdb.query.plan.Times;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The totals or rows of several shards in one call to a peer. */
+@Timeout(30)
+class RemoteBatchTest {
+    private static final List<ShardId> SHARDS =
+            LongStream.rangeClosed(1, 3).mapToObj(ShardId::new).toList();
+
+    private static final ShardContent.Scan SCAN =
+            new ShardContent.Scan(new SeriesPredicate.Every(), List.of("v"), 0, 100, true);
+
+    private static final Question.Totals TOTALS =
+            new Question.Totals(
+                    new SeriesPredicate.Every(),
+                    new Aggregation(
+                            List.of("shard"),
+                            List.of(
+                                    new CallSpec.Aggregate(
+                                            "sum",
+                                            new ColumnRef("v", FieldType.INTEGER, false),
+                                            0,
+                                            List.of(),
+                                            0)),
+                            new ReadTimes(Times.MIN, Times.MAX, TimeBuckets.NONE, true, 0)));
+
+    private final List<Long> asked = new CopyOnWriteArrayList<>();
+
+    private static SeriesColumns run(ShardId shard, long time) {
+        long[] one = {time};
+        return new SeriesColumns(
+                SeriesKey.ofCanonical("m,shard=" + shard.value()),
+                one,
+                new SeriesColumns.Column[] {
+                    new SeriesColumns.Column(FieldType.INTEGER, one, null, null)
+                });
+    }
+
+    /** Two runs of a shard; that of shard 2 fails after the first. */
+    private ColumnStream rows(ShardId shard) {
+        asked.add(shard.value());
+        return new ColumnStream() {
+            private int given;
+
+            @Override
+            public boolean hasNext() {
+                if (shard.value() == 2 && given == 1) {
+                    throw new RefusedException("shard 2 is damaged");
+                }
+                return given < 2;
+            }
+
+            @Override
+            public SeriesColumns next() {
+                return run(shard, given++);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    /** What a scan gives, up to its failure. */
+    private static List<String> read(ShardReads peer, ShardId shard) {
+        List<String> read = new ArrayList<>();
+        try (ColumnStream runs = peer.scan(shard, SCAN, false)) {
+            runs.forEachRemaining(run -> read.add(run.series() + " " + run.times()[0]));
+        } catch (PeerException e) {
+            read.add(e.kind().toString());
+        }
+        return read;
+    }
+
+    @Test
+    void aShardThatFailsHalfWayKeepsNoOtherFromItsRows() throws IOException {
+        try (ServedCalls served = new ServedCalls("scan", call -> rows((ShardId) call[0]));
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, SCAN).orElseThrow()) {
+            await().until(() -> asked.size() == 3);
+
+            assertThat(read(batch, SHARDS.get(0))).containsExactly("m,shard=1 0", "m,shard=1 1");
+            assertThat(read(batch, SHARDS.get(1))).containsExactly("m,shard=2 0", "REFUSED");
+            assertThat(read(batch, SHARDS.get(2))).containsExactly("m,shard=3 0", "m,shard=3 1");
+            assertThat(asked).containsExactly(1L, 2L, 3L);
+        }
+    }
+
+    @Test
+    void aScanThatIsLeftEarlyGivesNoRowsToTheNextShard() throws IOException {
+        try (ServedCalls served = new ServedCalls("scan", call -> rows((ShardId) call[0]));
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, SCAN).orElseThrow()) {
+            ColumnStream first = batch.scan(SHARDS.get(0), SCAN, false);
+            first.next();
+            first.close();
+
+            assertThat(read(batch, SHARDS.get(2))).containsExactly("m,shard=3 0", "m,shard=3 1");
+        }
+    }
+
+    @Test
+    void aShardThatIsAskedOutOfTurnGetsItsOwnRows() throws IOException {
+        try (ServedCalls served = new ServedCalls("scan", call -> rows((ShardId) call[0]));
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, SCAN).orElseThrow()) {
+            assertThat(read(batch, SHARDS.get(2))).containsExactly("m,shard=3 0", "m,shard=3 1");
+            assertThat(read(batch, SHARDS.get(0))).containsExactly("m,shard=1 0", "m,shard=1 1");
+        }
+    }
+
+    @Test
+    void totalsComeShardByShardAndAreReleasedWhereTheyWereComputed() throws IOException {
+        AtomicInteger released = new AtomicInteger();
+        ServedCalls.Answer totals =
+                call -> {
+                    GroupTotals of = new GroupTotals(TOTALS.what(), bytes -> {});
+                    of.take(run((ShardId) call[0], 1));
+                    return of.whenClosed(released::incrementAndGet);
+                };
+        try (ServedCalls served = new ServedCalls("ask", totals);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow()) {
+            await().until(() -> released.get() == 3);
+
+            for (ShardId shard : SHARDS) {
+                assertThat(batch.ask(shard, TOTALS, false).keys().next().tagMap())
+                        .containsEntry("shard", String.valueOf(shard.value()));
+            }
+            assertThat(released).hasValue(3);
+        }
+    }
+
+    /** A peer of an earlier release: it scans one shard a call. */
+    private static class Earlier extends DataNodeGrpc.DataNodeImplBase {
+        @Override
+        public void scan(ScanRequest request, StreamObserver<ScanChunk> out) {
+            out.onNext(chunk(new ShardId(request.getShardId())));
+            out.onCompleted();
+        }
+
+        static ScanChunk chunk(ShardId shard) {
+            return ScanChunk.newBuilder()
+                    .addRuns(ByteString.copyFrom(ColumnsCodec.encode(run(shard, 7))))
+                    .build();
+        }
+    }
+
+    @Test
+    void aPeerOfAnEarlierReleaseIsAskedShardByShard() throws IOException {
+        try (ServedCalls served = new ServedCalls(scheduler -> new Earlier());
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, SCAN).orElseThrow()) {
+            for (ShardId shard : SHARDS) {
+                assertThat(read(batch, shard)).containsExactly("m,shard=" + shard.value() + " 7");
+            }
+        }
+    }
+
+    @Test
+    void anAnswerThatEndsEarlyIsAFailureOfAllShardsThatAreLeft() throws IOException {
+        Earlier cutOff =
+                new Earlier() {
+                    @Override
+                    public void readShards(
+                            ReadShardsRequest request, StreamObserver<ScanChunk> out) {
+                        out.onNext(chunk(SHARDS.get(0)));
+                        out.onCompleted();
+                    }
+                };
+        try (ServedCalls served = new ServedCalls(scheduler -> cutOff);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, SCAN).orElseThrow()) {
+            assertThat(read(batch, SHARDS.get(0))).containsExactly("m,shard=1 7", "FAILED");
+            assertThat(read(batch, SHARDS.get(1))).containsExactly("FAILED");
+        }
+    }
+}

@@ -45,13 +45,18 @@ public final class QueryMemory {
 
     /** The same, with its part of this process's heap. */
     public static QueryMemory ofHeap() {
-        return ofHeap(SpillFolder.NONE);
+        return ofHeap(SpillFolder.NONE, 0);
     }
 
-    /** Its part of this process's heap. */
-    public static QueryMemory ofHeap(SpillFolder folder) {
+    /**
+     * Its part of this process's heap.
+     *
+     * @param shareMax lowers what one query may hold of what it can read piece by piece; 0 does not
+     */
+    public static QueryMemory ofHeap(SpillFolder folder, long shareMax) {
         long bytesMax = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
-        return new QueryMemory(bytesMax, bytesMax / 2, folder);
+        long share = shareMax > 0 ? Math.min(shareMax, bytesMax / 2) : bytesMax / 2;
+        return new QueryMemory(bytesMax, share, folder);
     }
 
     /** For one more query. */

@@ -124,8 +124,10 @@ public record DataNodeConfig(
      * @param pointsMax read by one SELECT
      * @param seriesMax read by one SELECT
      * @param bucketsMax of time in one series of its answer
+     * @param bufferBytes as {@link QuerySettings} has it
      */
-    public record Queries(int concurrentMax, int pointsMax, int seriesMax, int bucketsMax) {}
+    public record Queries(
+            int concurrentMax, int pointsMax, int seriesMax, int bucketsMax, long bufferBytes) {}
 
     /**
      * @param foregroundP99Budget repair is slowed while the p99 of writes lies above it; zero:
@@ -229,7 +231,8 @@ public record DataNodeConfig(
                         values.count("cluster.max-concurrent-queries"),
                         values.count("cluster.max-select-point"),
                         values.count("cluster.max-select-series"),
-                        values.count("cluster.max-select-buckets")),
+                        values.count("cluster.max-select-buckets"),
+                        values.bytes("cluster.query-buffer-size")),
                 new HintSettings(
                         values.flag("hinted-handoff.enabled"),
                         values.bytes("hinted-handoff.max-size"),
@@ -307,7 +310,8 @@ public record DataNodeConfig(
                 new QueryLimits(queries.pointsMax(), queries.seriesMax(), queries.bucketsMax()),
                 cluster.queryTimeout(),
                 queries.concurrentMax(),
-                cluster.slowQueryAfter());
+                cluster.slowQueryAfter(),
+                queries.bufferBytes());
     }
 
     private static ScrubOptions scrub(ConfigValues values) {

@@ -259,6 +259,13 @@ public final class DataNodeKeys {
                             "Buckets of GROUP BY time() in one series of an answer; 0 is what can"
                                     + " be answered at all."),
                     key(
+                            "cluster",
+                            "query-buffer-size",
+                            ValueKind.BYTES,
+                            "0",
+                            "Rows, names and groups that one query holds before it goes on in parts"
+                                    + " or on disk; 0 is the most, a sixteenth of the heap."),
+                    key(
                             "hinted-handoff",
                             "enabled",
                             ValueKind.FLAG,

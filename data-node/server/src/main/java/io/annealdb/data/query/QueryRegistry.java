@@ -74,7 +74,7 @@ public final class QueryRegistry {
             InstantSource clock,
             MetricRegistry metrics,
             SpillFolder spills) {
-        this.memory = QueryMemory.ofHeap(spills);
+        this.memory = QueryMemory.ofHeap(spills, settings.bufferBytes());
         this.self = self;
         this.settings = settings;
         this.clock = clock;

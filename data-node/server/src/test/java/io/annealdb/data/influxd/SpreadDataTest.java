@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three nodes, each with a part of the data, answer random statements like one node that has all of
- * it, whichever of them is asked.
+ * it, whichever of them is asked, and however little a query may hold at once.
  */
 class SpreadDataTest {
     private static final int SEEDS = 6;
@@ -31,7 +32,7 @@ class SpreadDataTest {
                 RealCluster three =
                         new RealCluster(Files.createDirectory(dir.resolve("three")), replication)) {
             alone.start(1);
-            three.start(1, 2, 3);
+            three.with("cluster.query-buffer-size", replication == 1 ? "0" : "4k").start(1, 2, 3);
             InfluxApi all = api(alone, 1);
             List<InfluxApi> parts = List.of(api(three, 1), api(three, 2), api(three, 3));
             for (int seed = 0; seed < SEEDS; seed++) {
@@ -64,6 +65,49 @@ class SpreadDataTest {
             }
         }
         assertThat(differences).isEmpty();
+    }
+
+    @Test
+    void answersThatAreReadInPartsAreLikeThoseReadAtOnce() throws Exception {
+        try (RealCluster alone = new RealCluster(Files.createDirectory(dir.resolve("one")), 1);
+                RealCluster two = new RealCluster(Files.createDirectory(dir.resolve("two")), 1)) {
+            InfluxApi atOnce = api(alone.start(1), 1);
+            InfluxApi inParts = api(two.with("cluster.query-buffer-size", "64k").start(1, 2), 1);
+            for (InfluxApi api : List.of(atOnce, inParts)) {
+                api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
+                assertThat(api.write("consistency=all&precision=s&db=db", podsThatComeAndGo()))
+                        .isEqualTo("204 ");
+            }
+            for (String statement :
+                    List.of(
+                            "SELECT * FROM m",
+                            "SELECT pod, v FROM m WHERE v % 3 = 0 ORDER BY time DESC",
+                            "SELECT * FROM m ORDER BY time DESC LIMIT 2500 OFFSET 3",
+                            "SELECT * FROM m GROUP BY zone",
+                            "SELECT * FROM m GROUP BY pod LIMIT 2",
+                            "SELECT * FROM m GROUP BY pod SLIMIT 3 SOFFSET 700",
+                            "SELECT difference(v) FROM m GROUP BY zone",
+                            "SELECT max(v), pod FROM m GROUP BY zone, time(10m) fill(none)",
+                            "SELECT sum(v), median(v) FROM m GROUP BY pod",
+                            "SELECT count(v) FROM m WHERE v > 100 GROUP BY zone",
+                            "SELECT * FROM (SELECT v FROM m GROUP BY pod) WHERE v < 900",
+                            "SHOW SERIES")) {
+                JsonNode expected = atOnce.query("db", statement);
+                assertThat(expected.at("/results/0/series")).as(statement).isNotEmpty();
+                assertThat(expected.equals(inParts.query("db", statement))).as(statement).isTrue();
+            }
+        }
+    }
+
+    /** Four hours, in each more pods than a short read takes; a value is the number of its pod. */
+    private static String podsThatComeAndGo() {
+        StringBuilder lines = new StringBuilder();
+        for (int second = 0; second < 4 * 3_600; second += 2) {
+            int pod = second / 8 + second * 37 % 601;
+            lines.append(
+                    "m,pod=p" + pod + ",zone=z" + pod % 3 + " v=" + pod + "i " + second + "\n");
+        }
+        return lines.toString();
     }
 
     private static InfluxApi api(RealCluster cluster, int node) {

@@ -55,7 +55,7 @@ class DataNodeConfigTest {
                                         1024,
                                         Duration.ZERO,
                                         true),
-                                new DataNodeConfig.Queries(0, 0, 0, 0),
+                                new DataNodeConfig.Queries(0, 0, 0, 0, 0),
                                 new HintSettings(
                                         true,
                                         10L << 30,

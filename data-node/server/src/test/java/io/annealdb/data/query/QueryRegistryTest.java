@@ -107,7 +107,7 @@ class QueryRegistryTest {
     void aQueryThatWaitsForAPeerIsEndedWhenItsTimeIsUp() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         QuerySettings settings =
-                new QuerySettings(QueryLimits.NONE, Duration.ofSeconds(30), 0, Duration.ZERO);
+                new QuerySettings(QueryLimits.NONE, Duration.ofSeconds(30), 0, Duration.ZERO, 0);
         QueryRegistry bounded =
                 new QueryRegistry(new NodeId(1), settings, now::get, new MetricRegistry());
         RunningQuery query = bounded.begin(() -> "SELECT 1", "db");
@@ -127,7 +127,7 @@ class QueryRegistryTest {
     void aQueryThatRunsLongIsLoggedAtItsEndOrWhenItDoesNotCome() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         QuerySettings settings =
-                new QuerySettings(QueryLimits.NONE, Duration.ZERO, 0, Duration.ofSeconds(5));
+                new QuerySettings(QueryLimits.NONE, Duration.ZERO, 0, Duration.ofSeconds(5), 0);
         QueryRegistry logged =
                 new QueryRegistry(new NodeId(1), settings, now::get, new MetricRegistry());
         ListAppender<ILoggingEvent> log = new ListAppender<>();

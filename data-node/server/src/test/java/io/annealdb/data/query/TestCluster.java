@@ -69,7 +69,7 @@ final class TestCluster implements ClusterView {
     final StatementExecutor executor;
 
     TestCluster() throws MetaUnavailableException {
-        this(new QuerySettings(QueryLimits.NONE, Duration.ofSeconds(30), 2, Duration.ZERO));
+        this(new QuerySettings(QueryLimits.NONE, Duration.ofSeconds(30), 2, Duration.ZERO, 0));
     }
 
     TestCluster(QuerySettings settings) throws MetaUnavailableException {

@@ -13,6 +13,17 @@ public record NodeId(int value) implements Comparable<NodeId> {
         return Integer.compare(value, other.value);
     }
 
+    /** Written out: a record's own goes through method handles, slow until fully compiled. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId id && value == id.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Integer.hashCode(value);
+    }
+
     @Override
     public String toString() {
         return Integer.toString(value);

@@ -15,6 +15,14 @@ public record Shape(List<Column> columns) {
             return byName != 0 ? byName : type.compareTo(other.type);
         }
 
+        /** Written out: a record's own goes through method handles, slow until fully compiled. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Column column
+                    && type == column.type
+                    && name.equals(column.name);
+        }
+
         /** The same in every process, as no enum's is: blocks of a file lie in an order by it. */
         @Override
         public int hashCode() {

@@ -13,6 +13,17 @@ public record ShardId(long value) implements Comparable<ShardId> {
         return Long.compare(value, other.value);
     }
 
+    /** Written out: a record's own goes through method handles, slow until fully compiled. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ShardId id && value == id.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
+    }
+
     @Override
     public String toString() {
         return Long.toString(value);

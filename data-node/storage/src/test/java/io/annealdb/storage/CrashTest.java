@@ -50,7 +50,7 @@ class CrashTest {
             fixture.store(10);
             fixture.shard.flush();
             fixture.restart();
-            fixture.assertHolds();
+            ShardReads.assertHoldsValues(fixture.shard, fixture.model);
         }
     }
 

@@ -194,15 +194,12 @@ public final class ModelShard {
     private IntStream cells(Delete delete) {
         int first = geometry.window(delete.minTime());
         int last = geometry.window(delete.maxTime());
-        ItemHash hash = new ItemHash(geometry.key());
-        return IntStream.range(0, CELLS)
-                .filter(cell -> first <= cell / GridGeometry.BUCKETS)
-                .filter(cell -> cell / GridGeometry.BUCKETS <= last)
-                .filter(
-                        cell ->
-                                !(delete.series() instanceof SeriesPredicate.SeriesIs one)
-                                        || GridGeometry.bucket(hash.series(one.key()))
-                                                == cell % GridGeometry.BUCKETS);
+        if (delete.series() instanceof SeriesPredicate.SeriesIs one) {
+            int bucket = GridGeometry.bucket(new ItemHash(geometry.key()).series(one.key()));
+            return IntStream.rangeClosed(first, last)
+                    .map(window -> window * GridGeometry.BUCKETS + bucket);
+        }
+        return IntStream.range(first * GridGeometry.BUCKETS, (last + 1) * GridGeometry.BUCKETS);
     }
 
     private boolean hasSettled(Delete delete, SettledCells settled) {
@@ -241,8 +238,9 @@ public final class ModelShard {
 
     /** What a read of some fields shows: by series, time and field, numbers cast as reads do. */
     public Map<SeriesKey, TreeMap<Long, Map<String, FieldValue>>> read(List<String> fields) {
+        TreeMap<Place, Version> visible = visible();
         Map<String, List<FieldType>> typesHeld = new TreeMap<>();
-        for (Place place : visible().keySet()) {
+        for (Place place : visible.keySet()) {
             List<FieldType> types =
                     typesHeld.computeIfAbsent(
                             place.series().measurement() + "\0" + place.column().name(),
@@ -253,22 +251,19 @@ public final class ModelShard {
             }
         }
         Map<SeriesKey, TreeMap<Long, Map<String, FieldValue>>> read = new TreeMap<>();
-        visible()
-                .forEach(
-                        (place, version) -> {
-                            String name = place.column().name();
-                            FieldType first =
-                                    typesHeld
-                                            .get(place.series().measurement() + "\0" + name)
-                                            .get(0);
-                            FieldType own = place.column().type();
-                            boolean taken = own == first || own.numeric() && first.numeric();
-                            if (fields.contains(name) && taken) {
-                                read.computeIfAbsent(place.series(), key -> new TreeMap<>())
-                                        .computeIfAbsent(place.time(), time -> new TreeMap<>())
-                                        .putIfAbsent(name, cast(version.value(), first));
-                            }
-                        });
+        visible.forEach(
+                (place, version) -> {
+                    String name = place.column().name();
+                    FieldType first =
+                            typesHeld.get(place.series().measurement() + "\0" + name).get(0);
+                    FieldType own = place.column().type();
+                    boolean taken = own == first || own.numeric() && first.numeric();
+                    if (fields.contains(name) && taken) {
+                        read.computeIfAbsent(place.series(), key -> new TreeMap<>())
+                                .computeIfAbsent(place.time(), time -> new TreeMap<>())
+                                .putIfAbsent(name, cast(version.value(), first));
+                    }
+                });
         return read;
     }
 

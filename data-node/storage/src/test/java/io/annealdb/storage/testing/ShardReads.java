@@ -39,19 +39,19 @@ public final class ShardReads {
     /** Content, versions, digests and reads both ways are the model's. */
     public static void assertHolds(Shard shard, ModelShard model, List<String> fields)
             throws IOException {
+        var visible = model.visible();
+        var rows = model.read(fields);
         try (ShardView view = shard.view()) {
-            assertThat(versions(view)).isEqualTo(model.visible());
-            assertThat(read(view, fields, true)).isEqualTo(model.read(fields));
-            assertThat(read(view, fields, false)).isEqualTo(model.read(fields));
-            assertThat(firstRows(view, fields, true))
-                    .isEqualTo(ends(model.read(fields), TreeMap::firstEntry));
-            assertThat(firstRows(view, fields, false))
-                    .isEqualTo(ends(model.read(fields), TreeMap::lastEntry));
+            assertThat(versions(view)).isEqualTo(visible);
+            assertThat(read(view, fields, true)).isEqualTo(rows);
+            assertThat(read(view, fields, false)).isEqualTo(rows);
+            assertThat(firstRows(view, fields, true)).isEqualTo(ends(rows, TreeMap::firstEntry));
+            assertThat(firstRows(view, fields, false)).isEqualTo(ends(rows, TreeMap::lastEntry));
             assertThat(tallies(view, fields, true)).isEqualTo(tallies(view, fields, false));
             assertTagsAreThoseOfSeries(view);
             assertThat(view.series(new SeriesPredicate.Every()))
                     .containsExactlyElementsOf(
-                            model.visible().keySet().stream()
+                            visible.keySet().stream()
                                     .map(ModelShard.Place::series)
                                     .distinct()
                                     .toList());
@@ -59,6 +59,14 @@ public final class ShardReads {
         assertThat(shard.root()).isEqualTo(model.root(shard.settling().settled()));
         assertSeriesSumsAddUp(shard);
         assertSubcellsAddUp(shard);
+    }
+
+    /** Its values with their stamps, and their sum, are the model's; no other read is tried. */
+    public static void assertHoldsValues(Shard shard, ModelShard model) throws IOException {
+        try (ShardView view = shard.view()) {
+            assertThat(versions(view)).isEqualTo(model.visible());
+        }
+        assertThat(shard.root()).isEqualTo(model.root(shard.settling().settled()));
     }
 
     /** Drops values that one witness names. */

@@ -68,6 +68,30 @@ public final class RowCache {
     /** Mark up to which a digest has counted; guarded by the digest. */
     private long digestedMark = -1;
 
+    /** The highest number of a series in the shard's earlier caches; the greatest if none. */
+    private final int highestIdBefore;
+
+    private int highestId = -1;
+
+    /** Series with a number above {@link #highestIdBefore}. */
+    private int newSeries;
+
+    public RowCache() {
+        this(Integer.MAX_VALUE);
+    }
+
+    private RowCache(int highestIdBefore) {
+        this.highestIdBefore = highestIdBefore;
+    }
+
+    /** An empty cache to take the place of this one. */
+    public RowCache successor() {
+        return new RowCache(
+                highestIdBefore == Integer.MAX_VALUE
+                        ? highestId
+                        : Math.max(highestIdBefore, highestId));
+    }
+
     /** What the cache holds of each series of a batch, null where nothing; for any thread. */
     public CachedSeries[] held(Rows batch) {
         CachedSeries[] seriesOf = new CachedSeries[batch.seriesCount()];
@@ -139,6 +163,8 @@ public final class RowCache {
         if (known == null) {
             known = new CachedSeries(key, idOf.applyAsInt(key));
             series.put(key, known);
+            highestId = Math.max(highestId, known.id());
+            newSeries += known.id() > highestIdBefore ? 1 : 0;
         }
         return known;
     }
@@ -285,12 +311,15 @@ public final class RowCache {
 
     /** Heap taken, not only what is filled. */
     public long bytes() {
-        return rowBytes() + (long) SERIES_BYTES * series.size();
+        return bytes + stamps.bytes() + (long) SERIES_BYTES * series.size();
     }
 
-    /** The part of it that grows with each row: what a flush is worth. */
+    /**
+     * What a flush is worth: the rows, and the series that are new to the shard. Other series would
+     * be in the next cache at once; where new ones keep coming, they are most of what grows.
+     */
     public long rowBytes() {
-        return bytes + stamps.bytes();
+        return bytes + stamps.bytes() + (long) SERIES_BYTES * newSeries;
     }
 
     public Stamp highestStamp() {

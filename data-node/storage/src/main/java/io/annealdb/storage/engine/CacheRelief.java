@@ -49,9 +49,10 @@ final class CacheRelief {
     }
 
     /**
-     * Plans a flush when rows fill half of the limit, however many series they are of: else many
-     * series would be flushed every few rows; above all of it flushes here and now. If that fails,
-     * what was taken stays acknowledged, and the gate refuses what comes next.
+     * Plans a flush when rows and new series fill half of the limit. Series that keep being written
+     * do not count: else many would be flushed every few rows. Above all of the limit it flushes
+     * here and now. If that fails, what was taken stays acknowledged, and the gate refuses what
+     * comes next.
      */
     void grown() {
         if (bytes() > bytesMax) {

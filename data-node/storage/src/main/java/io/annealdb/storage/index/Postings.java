@@ -62,24 +62,51 @@ final class Postings {
 
     /** Of a part of a key: of a measurement without tags, or of a tag alone. */
     private RoaringBitmap addPart(byte[] key, int from, int to, int id) {
+        int equals = plainEquals(key, from, to);
+        if (equals >= 0) {
+            String tag = new String(key, from + 1, equals - from - 1, StandardCharsets.US_ASCII);
+            return add(valuesOf(tag), key, equals + 1, to, id);
+        }
         SeriesKey part = SeriesKey.ofCanonical(key, from, to);
         SortedMap<String, String> tag = part.tags();
         if (tag.isEmpty()) {
             return add(measurements, part.measurement(), id);
         }
-        NamePostings values = tags.get(tag.firstKey());
+        return add(valuesOf(tag.firstKey()), tag.get(tag.firstKey()), id);
+    }
+
+    /**
+     * Where the first {@code =} of a tag stands; -1 unless the part is a tag in unescaped ASCII.
+     */
+    private static int plainEquals(byte[] key, int from, int to) {
+        int equals = -1;
+        for (int at = to - 1; at > from; at--) {
+            if (key[at] < 0 || key[at] == '\\') {
+                return -1;
+            }
+            equals = key[at] == '=' ? at : equals;
+        }
+        return key[from] == ',' ? equals : -1;
+    }
+
+    private NamePostings valuesOf(String tag) {
+        NamePostings values = tags.get(tag);
         if (values == null) {
             values = new NamePostings();
-            tags.put(tag.firstKey(), values);
+            tags.put(tag, values);
             bytes += TAG_BYTES + values.bytes();
         }
-        return add(values, tag.get(tag.firstKey()), id);
+        return values;
     }
 
     private RoaringBitmap add(NamePostings names, String name, int id) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
+        return add(names, text, 0, text.length, id);
+    }
+
+    private RoaringBitmap add(NamePostings names, byte[] text, int from, int to, int id) {
         long before = names.bytes();
-        RoaringBitmap with = names.add(text, 0, text.length, id);
+        RoaringBitmap with = names.add(text, from, to, id);
         bytes += names.bytes() - before;
         longestText = Math.max(longestText, names.textBytes());
         return with;

@@ -184,7 +184,7 @@ public final class ShardState {
             flushingBelow = log.rotate();
             journaled.stepBack();
             flushing = active;
-            active = new RowCache();
+            active = active.successor();
             return true;
         } finally {
             lock.unlock();

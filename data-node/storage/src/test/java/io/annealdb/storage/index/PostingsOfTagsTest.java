@@ -1,0 +1,31 @@
+package io.annealdb.storage.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.SeriesKey;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PostingsOfTagsTest {
+    @Test
+    void seriesAreFoundByTheirTagsWhateverTheirCharacters() {
+        List<String> texts = List.of("a", "a=b", "a,b", "a b", "\u00e4", "a\\b");
+        Postings postings = new Postings();
+        int id = 0;
+        for (String tag : texts) {
+            for (String value : texts) {
+                postings.add(SeriesKey.of("m=1", Map.of(tag, value)), id++);
+            }
+        }
+
+        id = 0;
+        for (String tag : texts) {
+            for (String value : texts) {
+                assertThat(postings.values(tag).of(value)).containsExactly(id++);
+            }
+        }
+        assertThat(postings.measurements().of("m=1")).hasSize(id);
+        assertThat(postings.tags()).containsExactlyInAnyOrderElementsOf(texts);
+    }
+}

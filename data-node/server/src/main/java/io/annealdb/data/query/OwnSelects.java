@@ -10,13 +10,20 @@ import io.annealdb.points.NodeId;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryLimits;
+import io.annealdb.query.QueryResult;
 import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Statement;
+import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.statement.SelectExecutor;
+import io.annealdb.query.statement.ShowExecutor;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
-/** Executes SELECT, and nothing else, over the shards of a small cluster that others do not see. */
+/**
+ * Executes SELECT and SHOW, and nothing else, over the shards of a small cluster that others do not
+ * see.
+ */
 public final class OwnSelects implements Statements {
     /** Of a node that has all shards itself. */
     public static final Peers NO_PEERS =
@@ -24,6 +31,7 @@ public final class OwnSelects implements Statements {
                 throw new PeerException(node, PeerException.Kind.UNREACHABLE, "there is no peer");
             };
 
+    private final ClusterView cluster;
     private final ClusterShards shards;
     private final QueryRegistry running;
     private final InstantSource clock;
@@ -34,6 +42,7 @@ public final class OwnSelects implements Statements {
     public OwnSelects(
             ClusterView cluster, NodeId self, ShardReads own, Peers peers, InstantSource clock) {
         MetricRegistry unseen = new MetricRegistry();
+        this.cluster = cluster;
         this.shards =
                 new ClusterShards(
                         cluster,
@@ -55,9 +64,6 @@ public final class OwnSelects implements Statements {
     @Override
     public StatementAnswer execute(
             Statement statement, QueryRequest request, RunningQuery running) {
-        if (!(statement instanceof SelectStatement select) || select.into() != null) {
-            throw new QueryException("not a SELECT that only reads: " + statement);
-        }
         ShardReadings readings = new ShardReadings(request, running, text -> text);
         QueryContext context =
                 new QueryContext(
@@ -68,9 +74,16 @@ public final class OwnSelects implements Statements {
                         running.cancelled(),
                         readings.room(),
                         readings::note);
-        return new ShardedAnswer(
-                new SelectExecutor(shards.readBy(readings)).execute(select, context),
-                readings,
-                context.room());
+        ShardCatalog sources = shards.readBy(readings);
+        QueryResult result;
+        if (statement instanceof ShowStatement show) {
+            ImageCatalog metadata = new ImageCatalog(cluster, request.access());
+            result = new ShowExecutor(sources, metadata).execute(show, context);
+        } else if (statement instanceof SelectStatement select && select.into() == null) {
+            result = new SelectExecutor(sources).execute(select, context);
+        } else {
+            throw new QueryException("not a statement that only reads: " + statement);
+        }
+        return new ShardedAnswer(result, readings, context.room());
     }
 }

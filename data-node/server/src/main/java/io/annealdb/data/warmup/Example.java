@@ -42,12 +42,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A database in memory that nobody else sees: some machines' load in a shard for each of two days.
+ * A database in memory that nobody else sees: some machines' load in a shard for each of four days.
  * It is asked as clients ask a node. For one thread.
  */
 final class Example implements WarmUp.Database {
@@ -59,19 +60,19 @@ final class Example implements WarmUp.Database {
 
     static final int ROWS = 400;
 
-    private static final String FIRST = "SELECT * FROM load WHERE time >= 1d LIMIT 1";
+    private static final String FIRST = "SELECT * FROM load LIMIT 1";
     private static final NodeId SELF = new NodeId(1);
     static final NodeId PEER = new NodeId(2);
     private static final long DAY = 86_400_000_000_000L;
 
-    /** In its shard lies what the peer is asked for, if there is one. */
-    static final TimeRange SECOND_DAY = new TimeRange(DAY, 2 * DAY);
+    /** Two for each node: it merges their names. */
+    private static final int DAYS = 4;
 
     private final Deque<Closeable> opened = new ArrayDeque<>();
     private final HttpServer server;
 
     /**
-     * @param hasPeer whether one of the two shards lies on another node, which is asked over a
+     * @param hasPeer whether every other shard lies on another node, which is asked over a
      *     connection as in a cluster
      */
     Example(Scheduler scheduler, InstantSource clock, boolean hasPeer) throws IOException {
@@ -147,17 +148,22 @@ final class Example implements WarmUp.Database {
     }
 
     private static ClusterImage image(NodeId second) {
-        TimeRange firstDay = new TimeRange(0, DAY);
         String policy = "autogen";
-        return ClusterImage.EMPTY.apply(
-                List.of(
-                        new MetaRecord.DatabaseCreated(1, DATABASE),
-                        new MetaRecord.PolicyCreated(
-                                DATABASE, new RetentionPolicyInfo(policy, 0, DAY, 1, List.of())),
-                        new MetaRecord.DefaultPolicySet(DATABASE, policy),
-                        new MetaRecord.GroupCreated(DATABASE, policy, group(1, firstDay, SELF)),
-                        new MetaRecord.GroupCreated(
-                                DATABASE, policy, group(2, SECOND_DAY, second))));
+        List<MetaRecord> records =
+                new ArrayList<>(
+                        List.of(
+                                new MetaRecord.DatabaseCreated(1, DATABASE),
+                                new MetaRecord.PolicyCreated(
+                                        DATABASE,
+                                        new RetentionPolicyInfo(policy, 0, DAY, 1, List.of())),
+                                new MetaRecord.DefaultPolicySet(DATABASE, policy)));
+        for (int day = 0; day < DAYS; day++) {
+            TimeRange times = new TimeRange(day * DAY, (day + 1) * DAY);
+            NodeId owner = day % 2 == 0 ? SELF : second;
+            records.add(
+                    new MetaRecord.GroupCreated(DATABASE, policy, group(day + 1, times, owner)));
+        }
+        return ClusterImage.EMPTY.apply(records);
     }
 
     private static ShardGroupInfo group(int id, TimeRange range, NodeId owner) {

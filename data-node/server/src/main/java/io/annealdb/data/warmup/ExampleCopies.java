@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * The copies of one of the example's nodes, most rows in block files, the newest in the cache. Of
- * the second day there is every seventh machine.
+ * the days after the first there is every seventh machine.
  */
 final class ExampleCopies implements Closeable {
     private static final int FLUSHED_ROWS = 340;
@@ -66,11 +66,11 @@ final class ExampleCopies implements Closeable {
     private void fill(OwnedShards shards, ClusterImage image) throws IOException {
         for (ShardPlace place : image.shards()) {
             if (place.shard().owner(node).isPresent()) {
-                boolean second = place.shard().id().value() == 2;
+                long start = place.group().range().start();
                 Shard shard = shards.open(image, place);
-                shard.store(rows(second, 0, FLUSHED_ROWS));
+                shard.store(rows(start, 0, FLUSHED_ROWS));
                 shard.flush();
-                shard.store(rows(second, FLUSHED_ROWS, Example.ROWS));
+                shard.store(rows(start, FLUSHED_ROWS, Example.ROWS));
             }
         }
     }
@@ -84,12 +84,11 @@ final class ExampleCopies implements Closeable {
         engine.close();
     }
 
-    private static Rows rows(boolean second, int from, int to) {
+    private static Rows rows(long start, int from, int to) {
         Rows.Builder rows = Rows.builder();
-        long start = second ? Example.SECOND_DAY.start() : 0;
         Stamp stamp = new Stamp(Stamp.hlcOf(1, from), 1, 1);
         for (int machine = 0; machine < Example.MACHINES; machine++) {
-            if (second && machine % 7 != 3) {
+            if (start > 0 && machine % 7 != 3) {
                 continue;
             }
             SeriesKey series =

@@ -32,7 +32,7 @@ public final class WarmUp implements Closeable {
      * first queries a seventh slower; half as many again would cost a start 3 s of CPU more, for
      * next to nothing.
      */
-    static final int QUERIES = 480;
+    static final int QUERIES = 640;
 
     static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -70,13 +70,29 @@ public final class WarmUp implements Closeable {
                     "SELECT * FROM load WHERE time < 1d GROUP BY machine ORDER BY time DESC LIMIT"
                             + " 1");
 
-    /** Of so many queries one is long: its code runs once a series, so fewer do. */
+    /** What fills the menus of a dashboard, and a series over all shards. */
+    static final List<String> BROWSING =
+            List.of(
+                    "SHOW MEASUREMENTS LIMIT 100",
+                    "SHOW TAG VALUES FROM load WITH KEY = machine WHERE room = 'r0'",
+                    "SELECT wait FROM load WHERE machine = 'm3'",
+                    "SHOW FIELD KEYS FROM load");
+
+    /** Of so many queries one is browsing. */
+    private static final int BROWSING_EVERY = 4;
+
+    /** Of so many of the others one is long: its code runs once a series, so fewer do. */
     private static final int LONG_EVERY = 8;
 
     private static String statement(int number) {
-        return number % LONG_EVERY == 0
-                ? LONG.get(number / LONG_EVERY % LONG.size())
-                : SHORT.get(number % SHORT.size());
+        int browsed = number / BROWSING_EVERY;
+        if (number % BROWSING_EVERY == BROWSING_EVERY - 1) {
+            return BROWSING.get(browsed % BROWSING.size());
+        }
+        int other = number - browsed;
+        return other % LONG_EVERY == 0
+                ? LONG.get(other / LONG_EVERY % LONG.size())
+                : SHORT.get(other % SHORT.size());
     }
 
     /** What can be asked until it is closed. */

@@ -4,8 +4,8 @@
  *
  * <pre>
  *   {@link io.annealdb.data.warmup.WarmUp} ── the node is idle ─▶ Example, asked over HTTP, as clients ask a node
- *                                              ├─ a shard in memory
- *                                              └─ another; in a cluster behind short calls (ExampleWay), as on a peer
+ *                                              ├─ two shards in memory
+ *                                              └─ two more; in a cluster through short calls (ExampleWay), as on a peer
  * </pre>
  *
  * Nothing of it is seen from outside: no database, no running query, no metric, and its port is one

@@ -17,6 +17,7 @@ class ExampleTest {
     void everyStatementOfTheWarmUpFindsRowsHereAndThere() throws IOException {
         List<String> statements = new ArrayList<>(WarmUp.SHORT);
         statements.addAll(WarmUp.LONG);
+        statements.addAll(WarmUp.BROWSING);
         InstantSource clock = InstantSource.system();
         try (ThreadScheduler threads = new ThreadScheduler("test");
                 Example here = new Example(threads, clock, false);

@@ -18,6 +18,8 @@ public final class Anneal {
         System.setOut(utf8(FileDescriptor.out));
         System.setErr(utf8(FileDescriptor.err));
         System.setProperty("java.util.logging.config.class", NoLog.class.getName());
+        // Netty would set up the flight recorder for events of its buffers: a tenth of a start.
+        System.getProperties().putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
         CommandContext context =
                 new CommandContext(
                         Terminal.ofProcess(System.getenv()),

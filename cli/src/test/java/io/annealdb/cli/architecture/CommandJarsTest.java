@@ -87,8 +87,9 @@ class CommandJarsTest {
 
     /** Empty: ours, or the JDK's. */
     private static Optional<String> jarOf(JavaClass type) {
-        return type.getSource()
-                .flatMap(source -> JAR.matcher(source.getUri().toString()).results().findFirst())
+        String file = "/" + type.getName().replace('.', '/') + ".class";
+        return Optional.ofNullable(CommandJarsTest.class.getResource(file))
+                .flatMap(source -> JAR.matcher(source.toString()).results().findFirst())
                 .map((MatchResult jar) -> jar.group(1));
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.cli.architecture;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -13,6 +14,8 @@ final class ProductionCode {
 
     /** Tests are left out, also those that a module lends to others as a jar. */
     private static JavaClasses read() {
+        // Libraries are known by their names alone: reading them takes longer than all tests.
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
         return new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .withImportOption(location -> !location.contains("-tests.jar"))

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 final class QuickStart {
     private static final Path ARCHIVE = Path.of("target", "nodes.jsa").toAbsolutePath();
     private static final Path LIB = Path.of("target", "anneal", "lib");
-    private static final String PLAIN = "-XX:TieredStopAtLevel=1";
+
+    /** The launcher's thresholds are a seventh of the JVM's own, for nodes that run for long. */
+    private static final String PLAIN = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=7";
 
     private QuickStart() {}
 

@@ -44,9 +44,7 @@ class DamageTest {
         int count = Damage.undisturbed(lines).size();
         for (int node = 0; node < 3; node++) {
             List<CloudWatch.Line> byNode = Damage.missedBy(node, lines);
-            assertThat(byNode)
-                    .isNotEmpty()
-                    .allSatisfy(line -> assertThat(missed).doesNotContain(line));
+            assertThat(byNode).isNotEmpty().noneMatch(missed::contains);
             missed.addAll(byNode);
             count += byNode.size();
         }

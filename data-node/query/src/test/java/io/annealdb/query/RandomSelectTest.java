@@ -105,7 +105,7 @@ class RandomSelectTest {
                                 1 + random.nextInt(3),
                                 1 + random.nextInt(20))
                         .create("db")
-                        .write("db", "m f=0,i=0i -1000000", "m,h=a f=0,i=0i -1000000");
+                        .write("db", "m f=0,i=0i -20000", "m,h=a f=0,i=0i -20000");
         for (Point point : points) {
             String series = point.host().isEmpty() ? "m" : "m,h=" + point.host();
             List<String> fields = new ArrayList<>();

@@ -11,14 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How costs grow with series, measurements, weeks and nodes: each set at one size and at ten times
- * of it, in a cluster of real processes. Printed are the load, what data-1 takes in memory, how
- * long it needs to answer again after kill -9, and the fastest of five times for each query. One
- * set: {@code -Dgrowth=pods}.
+ * How costs grow with series, measurements, weeks, points and nodes: each set at one size and at
+ * ten times of it, in a cluster of real processes. Printed are the load, what data-1 takes in
+ * memory, how long it needs to answer again after kill -9, and the fastest of five times for each
+ * query. One set: {@code -Dgrowth=pods}.
  */
 @Tag("bench")
 class GrowthBenchIT {
-    private static final long WEEK = 7L * 24 * 3600 * 1_000_000_000;
+    private static final long SECOND = 1_000_000_000;
+    private static final long WEEK = 7 * 24 * 3600 * SECOND;
     private static final long T0 = 1_700_000_000_000_000_000L;
     private static final int LINES = 10_000;
     private static final int TIMES = 5;
@@ -33,27 +34,34 @@ class GrowthBenchIT {
                     "SELECT mean(v) FROM m1 GROUP BY host",
                     "SELECT last(v) FROM /m1.*/",
                     "SELECT v FROM /m1.*/ WHERE pod = 'p0'",
-                    "SHOW TAG VALUES WITH KEY = pod WHERE host = 'h0'");
+                    "SHOW TAG VALUES WITH KEY = pod WHERE host = 'h0'",
+                    "SELECT * FROM m1 ORDER BY time DESC LIMIT 5");
 
     @TempDir Path dir;
 
     /**
      * @param series of each measurement
-     * @param weeks with a point of each series: so many shard groups
+     * @param weeks so many shard groups
+     * @param points of each series in each week, a second apart
      */
     @ParameterizedTest
     @CsvSource({
-        "pods, 1, 1, 1, 100000, 1",
-        "pods, 1, 1, 1, 1000000, 1",
-        "prometheus, 1, 1, 500, 1, 52",
-        "prometheus, 1, 1, 5000, 1, 52",
-        "prometheus, 1, 1, 500, 1, 520",
-        "cluster, 3, 1, 500, 1, 52",
-        "cluster, 3, 1, 500, 1, 520",
-        "cluster, 4, 2, 500, 1, 52",
-        "cluster, 3, 3, 5000, 1, 52",
+        "pods, 1, 1, 1, 100000, 1, 1",
+        "pods, 1, 1, 1, 1000000, 1, 1",
+        "prometheus, 1, 1, 500, 1, 52, 1",
+        "prometheus, 1, 1, 5000, 1, 52, 1",
+        "prometheus, 1, 1, 500, 1, 520, 1",
+        "cluster, 3, 1, 500, 1, 52, 1",
+        "cluster, 3, 1, 500, 1, 520, 1",
+        "cluster, 4, 2, 500, 1, 52, 1",
+        "cluster, 3, 3, 5000, 1, 52, 1",
+        "hosts, 1, 1, 1, 1000, 12, 40",
+        "hosts, 1, 1, 1, 1000, 12, 400",
+        "hosts, 3, 1, 1, 1000, 12, 40",
+        "hosts, 10, 1, 1, 1000, 12, 40",
     })
-    void measure(String set, int nodes, int copies, int measurements, int series, int weeks)
+    void measure(
+            String set, int nodes, int copies, int measurements, int series, int weeks, int points)
             throws Exception {
         if (!set.equals(System.getProperty("growth", set))) {
             return;
@@ -62,9 +70,9 @@ class GrowthBenchIT {
                 DevCluster.forBench(dir, nodes, 1, "--replication", "" + copies)) {
             cluster.query(1, "", "CREATE DATABASE d");
             long begin = System.nanoTime();
-            load(cluster, measurements, series, weeks);
+            load(cluster, measurements, series, weeks, points);
             System.out.printf(
-                    "%s: %d nodes, replication %d, %,d measurements of %,d series, %d weeks%n"
+                    "%s: %d nodes, replication %d, %,d measurements of %,d series, %d weeks of %d points%n"
                             + "  load %.1f s, %d MB%n",
                     set,
                     nodes,
@@ -72,6 +80,7 @@ class GrowthBenchIT {
                     measurements,
                     series,
                     weeks,
+                    points,
                     seconds(begin),
                     peakMegabytes(cluster));
             for (String query : QUERIES) {
@@ -89,14 +98,16 @@ class GrowthBenchIT {
         }
     }
 
-    private static void load(DevCluster cluster, int measurements, int series, int weeks) {
+    private static void load(
+            DevCluster cluster, int measurements, int series, int weeks, int points) {
         List<String> lines = new ArrayList<>();
-        for (int week = 0; week < weeks; week++) {
+        for (int point = 0; point < weeks * points; point++) {
+            long time = T0 + point / points * WEEK + point % points * SECOND;
             for (int m = 1; m <= measurements; m++) {
                 for (int pod = 0; pod < series; pod++) {
                     lines.add(
                             "m%d,host=h%d,pod=p%d v=%d.5 %d"
-                                    .formatted(m, pod % 50, pod, pod % 100, T0 + week * WEEK));
+                                    .formatted(m, pod % 50, pod, pod % 100, time));
                     if (lines.size() == LINES) {
                         write(cluster, lines);
                     }

@@ -5,6 +5,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.SeriesSource;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +27,20 @@ final class FetchedRows implements SeriesSource {
         this.runs = runs;
     }
 
+    boolean isEmpty() {
+        return runs.isEmpty();
+    }
+
     /** Only those that have rows in the scan. */
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate) {
-        return runs(predicate).stream().map(SeriesColumns::series).distinct().toList();
+        List<SeriesKey> series = new ArrayList<>();
+        for (SeriesColumns run : runs(predicate)) {
+            if (series.isEmpty() || !series.get(series.size() - 1).equals(run.series())) {
+                series.add(run.series());
+            }
+        }
+        return series;
     }
 
     /**

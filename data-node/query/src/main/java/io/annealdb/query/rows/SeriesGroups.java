@@ -98,11 +98,15 @@ public final class SeriesGroups {
         Set<SeriesKey> seen = new HashSet<>();
         for (MeasurementRead read : reads) {
             Map<ShardSource, Page<SeriesKey>> begun = firstPages(read, shards);
+            SeriesPredicate where = read.series();
             for (SeriesSource source : read.sources()) {
+                if (source instanceof FetchedRows fetched && fetched.isEmpty()) {
+                    continue;
+                }
                 Found here = new Found(tags);
                 forEachSeries(
                         source,
-                        read.series(),
+                        where,
                         begun.get(source),
                         series -> {
                             here.add(series);

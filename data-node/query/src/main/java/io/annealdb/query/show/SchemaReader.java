@@ -1,5 +1,6 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -100,15 +101,37 @@ final class SchemaReader implements AutoCloseable {
     }
 
     private SortedSet<String> withSeries(List<Place> places, SeriesPredicate series, int max) {
-        SortedSet<String> names = new TreeSet<>();
+        Union names = new Union();
         for (Place place : places) {
             open.askMerged(
                     place.shards,
                     new Question.Measurements(
                             new SeriesPredicate.All(List.of(place.measurement, series)), max),
-                    some -> addAll(some, names));
+                    names::add);
         }
-        return names;
+        return names.all;
+    }
+
+    /** Of sorted sets, which mostly have the same names. */
+    private final class Union {
+        private SortedSet<String> all = ImmutableSortedSet.of();
+
+        void add(SortedSet<String> some) {
+            if (some.isEmpty() || some.equals(all)) {
+                return;
+            }
+            SortedSet<String> before = all;
+            all = ImmutableSortedSet.<String>naturalOrder().addAll(all).addAll(some).build();
+            hold(heapBytes(all) - heapBytes(before));
+        }
+    }
+
+    private static long heapBytes(Set<String> names) {
+        long bytes = 0;
+        for (String name : names) {
+            bytes += NAME_BYTES + name.length();
+        }
+        return bytes;
     }
 
     private void addAll(Set<String> some, Set<String> names) {
@@ -149,16 +172,13 @@ final class SchemaReader implements AutoCloseable {
 
     /** Measurements that have a series which matches. */
     SortedSet<String> measurementsOfSeries(List<Source.Measurement> sources) {
-        SortedSet<String> names = new TreeSet<>();
+        Union names = new Union();
         forEachPlace(
                 sources,
                 UnaryOperator.identity(),
                 (shards, predicate) ->
-                        open.askMerged(
-                                shards,
-                                new Question.Measurements(predicate),
-                                some -> addAll(some, names)));
-        return names;
+                        open.askMerged(shards, new Question.Measurements(predicate), names::add));
+        return names.all;
     }
 
     /** The series that match. */

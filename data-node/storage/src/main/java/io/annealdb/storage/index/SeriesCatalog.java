@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -182,20 +182,23 @@ final class SeriesCatalog {
 
     /** The first so many measurements of some series. */
     SortedSet<String> measurements(RoaringBitmap some, int max) {
-        NavigableSet<String> found = new TreeSet<>();
+        List<String> found = new ArrayList<>();
         forEachSet(
-                set ->
-                        forEachName(
-                                set,
-                                set.measurements(),
-                                SeriesKey::measurement,
-                                some,
-                                null,
-                                name -> {
-                                    found.add(name);
-                                    return found.size() <= max || !found.pollLast().equals(name);
-                                }));
-        return found;
+                set -> {
+                    int before = found.size();
+                    forEachName(
+                            set,
+                            set.measurements(),
+                            SeriesKey::measurement,
+                            some,
+                            null,
+                            name -> {
+                                found.add(name);
+                                return found.size() - before < max;
+                            });
+                });
+        ImmutableSortedSet<String> all = ImmutableSortedSet.copyOf(found);
+        return all.size() > max ? all.headSet(all.asList().get(max)) : all;
     }
 
     /**

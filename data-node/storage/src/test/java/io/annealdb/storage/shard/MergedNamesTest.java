@@ -121,7 +121,9 @@ class MergedNamesTest {
         for (ShardId id : IDS) {
             assertThat(shard(id).rest()).isTrue();
         }
-        assertThat(merged().measurements(EVERY)).isNotEmpty().isEqualTo(expected);
+        assertThat(merged().measurements(EVERY))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(shard(IDS.get(0)).isOpen()).isFalse();
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.data.peer.grpc;
 
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.points.FieldType;
@@ -71,7 +72,8 @@ final class QuestionMessages {
                                                     ? request.getMeasurementsMax()
                                                     : Integer.MAX_VALUE),
                             (names, out) -> out.addAllMeasurements(names),
-                            (question, parts) -> new TreeSet<>(parts.get(0).getMeasurementsList())),
+                            (question, parts) ->
+                                    ImmutableSortedSet.copyOf(parts.get(0).getMeasurementsList())),
                     new Form<Question.TagKeys, SortedMap<String, SortedSet<String>>>(
                             Question.TagKeys.class,
                             QuestionCase.TAG_KEYS,
@@ -348,11 +350,17 @@ final class QuestionMessages {
     }
 
     private static void encodeColumns(Question.MeasurementColumns columns, NamesReply.Builder out) {
-        out.addAllFields(encode(columns.fields())).addTagsBuilder().addAllNames(columns.tags());
+        out.addAllFields(encode(columns.fields()));
+        if (!columns.tags().isEmpty()) {
+            out.addTagsBuilder().addAllNames(columns.tags());
+        }
     }
 
     private static Question.MeasurementColumns columns(NamesReply reply) {
-        return Question.MeasurementColumns.of(decode(reply.getFieldsList()), tags(reply));
+        Map<String, Set<FieldType>> fields = decode(reply.getFieldsList());
+        return reply.getTagsCount() == 0
+                ? Question.MeasurementColumns.of(fields)
+                : Question.MeasurementColumns.of(fields, tags(reply));
     }
 
     private static void encodeTags(

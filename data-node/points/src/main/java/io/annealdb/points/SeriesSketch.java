@@ -63,13 +63,18 @@ public final class SeriesSketch {
 
     /** Adds a series that was not added before. */
     public void add(SeriesKey key) {
-        exact++;
-        add(hash(key.bytes(), key.bytes().length));
+        add(key.bytes(), 0, key.bytes().length);
     }
 
-    /** The hash of a key that stands in the first bytes of an array. */
-    public static long hash(byte[] key, int length) {
-        return HASHER.hashBytesToLong(key, 0, length);
+    /** The same of a key that stands in an array. */
+    public void add(byte[] key, int offset, int length) {
+        exact++;
+        add(hash(key, offset, length));
+    }
+
+    /** The hash of a key that stands in an array. */
+    public static long hash(byte[] key, int offset, int length) {
+        return HASHER.hashBytesToLong(key, offset, length);
     }
 
     /**

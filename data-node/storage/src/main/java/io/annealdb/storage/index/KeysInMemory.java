@@ -1,6 +1,7 @@
 package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.series.KeyVisitor;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
@@ -44,6 +45,16 @@ public final class KeysInMemory {
         while (each.hasNext() && each.peekNext() < first + size) {
             int number = each.next();
             visitor.series(key(number), number);
+        }
+    }
+
+    /** Adds those among some series to a sketch. */
+    void count(RoaringBitmap some, SeriesSketch sketch) {
+        PeekableIntIterator each = some.getIntIterator();
+        each.advanceIfNeeded(first);
+        while (each.hasNext() && each.peekNext() < first + size) {
+            int at = each.next() - first;
+            sketch.add(bytes, offset[at], length[at]);
         }
     }
 

@@ -35,7 +35,7 @@ public final class SeriesListing implements Closeable {
     /** How many some series are, in a form that can be merged with the counts of other nodes. */
     public SeriesSketch sketch(RoaringBitmap some) {
         SeriesSketch sketch = new SeriesSketch();
-        newest.forEach(keys -> keys.forEach(some, KeyVisitor.adding(sketch)));
+        newest.forEach(keys -> keys.count(some, sketch));
         files.forEach(file -> file.count(some, sketch));
         return sketch;
     }

@@ -25,7 +25,7 @@ final class LeastHashes {
         LongStream.Builder least = LongStream.builder();
         IntStream.Builder of = IntStream.builder();
         while (keys.next()) {
-            long hash = SeriesSketch.hash(keys.key(), keys.length());
+            long hash = SeriesSketch.hash(keys.key(), 0, keys.length());
             if (Long.compareUnsigned(hash, limit) < 0) {
                 least.add(hash);
                 of.add(keys.number());

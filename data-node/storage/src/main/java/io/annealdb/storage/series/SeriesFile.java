@@ -209,7 +209,13 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
                 return;
             }
         }
-        forEach(some, null, KeyVisitor.adding(sketch));
+        forEach(
+                some,
+                null,
+                (key, number) -> {
+                    sketch.add(key);
+                    return true;
+                });
     }
 
     @Override

@@ -60,6 +60,11 @@ public final class BlockFile extends PinnedFile {
         default void unindexed(BlockFile file) {}
     }
 
+    // Of the heap, for an open file and for what its index has of each series and block.
+    private static final long OPEN_BYTES = 4 << 10;
+    private static final long SERIES_BYTES = 100;
+    private static final long BLOCK_BYTES = 16;
+
     private final Directory directory;
     private final Directory.ReadFile file;
     private final long bytes;
@@ -356,6 +361,15 @@ public final class BlockFile extends PinnedFile {
 
     public int blockCount() {
         return index().blockCount();
+    }
+
+    /** About, with the fields of a measurement for each series; reads nothing. */
+    public long heapBytes() {
+        BlockIndex known = index;
+        return OPEN_BYTES
+                + (known == null
+                        ? 0
+                        : SERIES_BYTES * known.seriesCount() + BLOCK_BYTES * known.blockCount());
     }
 
     /** How many series have a block here. */

@@ -53,13 +53,6 @@ public final class LocalEngine implements Engine {
     private static final Logger LOG = LoggerFactory.getLogger(LocalEngine.class);
     private static final String LOCK_NAME = "lock";
     private static final Duration MAKE_ROOM_EVERY = Duration.ofSeconds(1);
-    private static final Duration LOOK_FOR_REST_EVERY = Duration.ofSeconds(4);
-
-    /** So a minute passes until a shard rests that nobody uses. */
-    private static final int CALLS_BEFORE_REST = 15;
-
-    /** So many times as many shards as should be open may stay so while they are in use. */
-    private static final int IN_USE_FACTOR = 4;
 
     /** A stop is to be over soon, however many shards there are. */
     private static final Duration FLUSHED_AT_STOP = Duration.ofSeconds(8);
@@ -200,7 +193,7 @@ public final class LocalEngine implements Engine {
     private void start() throws IOException {
         shards.start(scheduler);
         caches.grown();
-        rests = scheduler.every(LOOK_FOR_REST_EVERY, this::letRest);
+        rests = scheduler.every(IdleShards.LOOK_EVERY, this::letRest);
         seriesSweeps = scheduler.every(SeriesSweep.INTERVAL, this::sweepSeriesIfDue);
         if (options.limits().freeBytesMin() > 0) {
             roomMaking = scheduler.every(MAKE_ROOM_EVERY, removal::makeRoom);
@@ -233,20 +226,10 @@ public final class LocalEngine implements Engine {
         sweep.end(holders);
     }
 
-    /** Files of shards that nobody uses are closed, sooner if very many are open. */
+    /** Closes the files of shards that nobody uses. */
     void letRest() {
-        for (HeldShard shard : shards.all()) {
-            shard.restUnlessUsed(callsBeforeRest());
-        }
+        IdleShards.close(shards.all(), open, options);
         coldMerges.look();
-    }
-
-    /** Only the excess is closed early, and what queries keep reading only if there is far more. */
-    private int callsBeforeRest() {
-        if (open.size() <= options.openShardsMax()) {
-            return CALLS_BEFORE_REST;
-        }
-        return open.size() <= (long) IN_USE_FACTOR * options.openShardsMax() ? 1 : 0;
     }
 
     @Override

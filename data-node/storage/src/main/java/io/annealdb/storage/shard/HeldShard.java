@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -58,6 +59,7 @@ public final class HeldShard implements Shard {
     private volatile Rest rest = Rest.EMPTY; // set before open is null again
     private volatile long blocksRead; // before it rested last
     private volatile long lastWriteMillis; // the same
+    private volatile boolean read; // since it was opened
     private int users;
     private boolean openedBefore;
     private boolean gone;
@@ -171,6 +173,7 @@ public final class HeldShard implements Shard {
             lastWriteMillis = Math.max(lastWriteMillis, open.lastWriteMillis());
             opener.closed(open);
             open = null;
+            read = false;
         }
         return open == null;
     }
@@ -188,6 +191,14 @@ public final class HeldShard implements Shard {
 
     SeriesIndex index() {
         return services.index();
+    }
+
+    /** The heap that its open files take, about; empty unless it was read since it was opened. */
+    public OptionalLong heapBytesIfRead() {
+        LocalShard shard = open;
+        return shard != null && read
+                ? OptionalLong.of(shard.filesHeapBytes())
+                : OptionalLong.empty();
     }
 
     /** Called now and then: lets it rest that nobody has used for so many calls. */
@@ -321,7 +332,9 @@ public final class HeldShard implements Shard {
 
     @Override
     public LocalView view() throws IOException {
-        return use(LocalShard::view);
+        LocalView view = use(LocalShard::view);
+        read = true;
+        return view;
     }
 
     @Override

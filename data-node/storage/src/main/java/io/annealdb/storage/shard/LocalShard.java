@@ -238,6 +238,11 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** What its files take of the heap while they are open, about. */
+    long filesHeapBytes() {
+        return state.files().files().stream().mapToLong(file -> file.file().heapBytes()).sum();
+    }
+
     /** Those that its files say, which is all, unless it is not known what very long ones hold. */
     private Optional<RoaringBitmap> knownSeries() {
         try (Snapshot now = state.snapshot()) {

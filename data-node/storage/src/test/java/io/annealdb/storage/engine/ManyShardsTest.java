@@ -116,6 +116,34 @@ class ManyShardsTest {
     }
 
     @Test
+    void shardsThatWereReadStayOpenForLongAsFarAsTheyHaveRoom() throws IOException {
+        LocalEngine engine = open();
+        List<HeldShard> shards = new ArrayList<>();
+        for (ShardSpec spec : specs()) {
+            HeldShard shard = (HeldShard) engine.openOrCreate(spec);
+            shard.store(rows.mixed(3));
+            shard.flush();
+            shards.add(shard);
+        }
+        scheduler.runAll();
+        for (HeldShard shard : shards.subList(1, SHARDS)) {
+            shard.view().close();
+        }
+
+        for (int look = 0; look <= IdleShards.LOOKS_BEFORE_CLOSE; look++) {
+            engine.letRest();
+        }
+        assertThat(shards.get(0).isOpen()).as("never read").isFalse();
+        assertThat(shards.get(1).isOpen()).isTrue();
+        assertThat(shards.get(SHARDS - 1).isOpen()).as("without room").isFalse();
+
+        for (int look = 0; look < IdleShards.LOOKS_AFTER_READ; look++) {
+            engine.letRest();
+        }
+        assertThat(shards).noneMatch(HeldShard::isOpen);
+    }
+
+    @Test
     void ofTooManyOpenShardsOnlyTheUnusedExcessIsClosed() throws IOException {
         LocalEngine engine =
                 TestEngine.open(disk, new TestOptions().manyShards(0, 3).build(), scheduler);

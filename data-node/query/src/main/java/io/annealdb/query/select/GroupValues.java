@@ -18,8 +18,10 @@ import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -116,8 +118,11 @@ final class GroupValues {
         List<SeriesGroups.Part> parts = listed.parts(group);
         return column -> {
             List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
+            // Parts of one read stay so: their shards are scanned in one call a node.
+            Map<MeasurementRead, MeasurementRead> reads = new IdentityHashMap<>();
+            parts.forEach(part -> reads.computeIfAbsent(part.read(), read -> read.wanting(wanted)));
             return new MergedSeries(
-                    parts.stream().map(part -> part.with(part.read().wanting(wanted))).toList(),
+                    parts.stream().map(part -> part.with(reads.get(part.read()))).toList(),
                     order,
                     Long.MAX_VALUE,
                     ofGroup);

@@ -106,9 +106,11 @@ final class JsonRows {
             frames = Arrays.copyOf(frames, Math.max(number + 1, 2 * frames.length));
             framed = Arrays.copyOf(framed, frames.length);
         }
-        if (framed[number] != run.series()) { // an equal key of another run costs one frame more
-            framed[number] = run.series();
+        if (frames[number] == null) {
             frames[number] = new RowFrame();
+        }
+        if (framed[number] != run.series()) { // an equal key of another run is only taken again
+            framed[number] = run.series();
             take(run, frames[number]);
         }
         return frames[number];

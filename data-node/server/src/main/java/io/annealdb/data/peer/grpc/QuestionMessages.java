@@ -232,7 +232,7 @@ final class QuestionMessages {
         } else if (asked instanceof Question.TagValues values) {
             pageBytes = values.wanted().bytesMax();
         }
-        return !(asked instanceof Question.Totals) && pageBytes <= SHORT_PAGES_BYTES_MAX / shards;
+        return pageBytes <= SHORT_PAGES_BYTES_MAX / shards;
     }
 
     private static <A> void encode(Question<A> question, NamesRequest.Builder out) {

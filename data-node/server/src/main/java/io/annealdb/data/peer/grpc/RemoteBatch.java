@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /**
  * The receiving end of {@link RunsOfShards}. The peer works ahead as far as the flow control of one
- * stream lets it. A peer of an earlier release does not know the call, and is asked shard by shard.
- * For one thread.
+ * stream lets it; of that, two chunks at most are on this node's heap. A peer of an earlier release
+ * does not know the call, and is asked shard by shard. For one thread.
  */
 final class RemoteBatch implements Peer.Batch {
     private final GrpcPeer peer;

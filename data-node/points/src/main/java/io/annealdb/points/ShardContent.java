@@ -3,6 +3,7 @@ package io.annealdb.points;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -36,6 +37,8 @@ public interface ShardContent extends NameSource {
      * @param maxTime last time in ns, included
      * @param rowsMax rows of a series behind which no more are needed; some may come all the same
      * @param ranges of some of the fields; rows outside may come all the same
+     * @param ranking present if rowsMax counts the rows of all series together: only the first in
+     *     order of time, of the values of these tags, and of the series' keys are needed
      */
     record Scan(
             SeriesPredicate series,
@@ -44,13 +47,26 @@ public interface ShardContent extends NameSource {
             long maxTime,
             boolean ascending,
             long rowsMax,
-            List<FieldRange> ranges) {
+            List<FieldRange> ranges,
+            Optional<List<String>> ranking) {
         public Scan {
             fields = List.copyOf(fields);
             ranges = List.copyOf(ranges);
             if (rowsMax < 1) {
                 throw new IllegalArgumentException("a scan of " + rowsMax + " rows a series");
             }
+        }
+
+        /** Rows of each series. */
+        public Scan(
+                SeriesPredicate series,
+                List<String> fields,
+                long minTime,
+                long maxTime,
+                boolean ascending,
+                long rowsMax,
+                List<FieldRange> ranges) {
+            this(series, fields, minTime, maxTime, ascending, rowsMax, ranges, Optional.empty());
         }
 
         /** All rows. */

@@ -1,5 +1,7 @@
 package io.annealdb.query;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -70,6 +72,7 @@ public final class QueryMemory {
         private final Room whole;
         private final boolean spills;
         private long own;
+        private final List<Runnable> releases = new ArrayList<>();
         private Spill spill;
         private boolean closed;
 
@@ -129,6 +132,11 @@ public final class QueryMemory {
             }
         }
 
+        /** Has something released when this closes; for the thread that will close it. */
+        public void onClose(Runnable release) {
+            releases.add(release);
+        }
+
         private synchronized boolean count(long bytes) {
             own += closed ? 0 : bytes;
             return !closed;
@@ -157,6 +165,8 @@ public final class QueryMemory {
                 held.addAndGet(-rest);
                 queries.decrementAndGet();
             }
+            releases.forEach(Runnable::run);
+            releases.clear();
         }
     }
 }

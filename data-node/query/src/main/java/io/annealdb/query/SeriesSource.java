@@ -14,7 +14,7 @@ public interface SeriesSource {
 
     /**
      * Runs of at most some thousand rows, series by series, each in order of time. A field that the
-     * source lacks is a column without values.
+     * source does not have is a column without values. May be an {@link OpenScan}.
      */
     Iterator<SeriesColumns> scan(ShardContent.Scan scan);
 

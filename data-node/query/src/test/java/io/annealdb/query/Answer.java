@@ -33,7 +33,10 @@ final class Answer {
     }
 
     static String of(FakeCluster cluster, String statement, QueryLimits limits) {
-        QueryContext context = Contexts.alone("db", null, NOW, limits, () -> false);
+        return of(cluster, statement, Contexts.alone("db", null, NOW, limits, () -> false));
+    }
+
+    static String of(FakeCluster cluster, String statement, QueryContext context) {
         try (QueryResult result = begin(cluster, statement, context)) {
             StringBuilder out = new StringBuilder();
             while (result.hasNext()) {

@@ -6,6 +6,18 @@ import java.util.function.BooleanSupplier;
 final class Contexts {
     private Contexts() {}
 
+    /** Of one that may hold so many bytes of what it can read piece by piece. */
+    static QueryContext withShare(long bytes) {
+        return new QueryContext(
+                "db",
+                null,
+                Answer.NOW,
+                QueryLimits.NONE,
+                () -> false,
+                new QueryMemory(1 << 30, bytes).enter(),
+                note -> {});
+    }
+
     /** Of a statement that runs alone. */
     static QueryContext alone(
             String database,

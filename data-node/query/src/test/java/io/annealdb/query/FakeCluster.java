@@ -20,11 +20,23 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private final int shardsPerGroup;
     private final int runLength;
     private final Map<String, Map<String, Map<Long, List<FakeShard>>>> databases = new TreeMap<>();
+    private boolean elsewhere;
 
     FakeCluster(long groupNs, int shardsPerGroup, int runLength) {
         this.groupNs = groupNs;
         this.shardsPerGroup = shardsPerGroup;
         this.runLength = runLength;
+    }
+
+    /** From here on its shards count as those of other nodes. */
+    FakeCluster elsewhere() {
+        elsewhere = true;
+        return this;
+    }
+
+    @Override
+    public boolean isElsewhere(ShardSource shard) {
+        return elsewhere;
     }
 
     FakeCluster create(String database) {
@@ -131,6 +143,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
 
     boolean allClosed() {
         return shards().allMatch(FakeShard::isClosed);
+    }
+
+    /** Those that were begun, and neither read to their end nor abandoned. */
+    int openScans() {
+        return shards().mapToInt(FakeShard::openScans).sum();
     }
 
     int scans() {

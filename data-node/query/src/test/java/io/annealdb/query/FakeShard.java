@@ -45,6 +45,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int opened;
     private int closed;
     private int scans;
+    private int openScans;
 
     FakeShard(long id, TimeRange times, int runLength) {
         this.times = times;
@@ -65,6 +66,10 @@ final class FakeShard implements ShardSource, ShardContent {
 
     boolean isClosed() {
         return opened == closed;
+    }
+
+    int openScans() {
+        return openScans;
     }
 
     int scans() {
@@ -120,7 +125,45 @@ final class FakeShard implements ShardSource, ShardContent {
     public Iterator<SeriesColumns> scan(Scan scan) {
         scans++;
         PredicateCodec.encode(scan.series()); // as if it were another node's
-        return runs(scan).iterator();
+        return new CountedScan(runs(scan).iterator());
+    }
+
+    private final class CountedScan implements OpenScan {
+        private final Iterator<SeriesColumns> runs;
+        private boolean open = true;
+        private boolean abandoned;
+
+        CountedScan(Iterator<SeriesColumns> runs) {
+            this.runs = runs;
+            openScans++;
+        }
+
+        @Override
+        public boolean hasNext() {
+            if (abandoned) {
+                throw new IllegalStateException("read after it was abandoned");
+            }
+            if (!runs.hasNext()) {
+                end();
+            }
+            return open;
+        }
+
+        @Override
+        public SeriesColumns next() {
+            return runs.next();
+        }
+
+        @Override
+        public void abandon() {
+            abandoned = open;
+            end();
+        }
+
+        private void end() {
+            openScans -= open ? 1 : 0;
+            open = false;
+        }
     }
 
     private List<SeriesColumns> runs(Scan scan) {

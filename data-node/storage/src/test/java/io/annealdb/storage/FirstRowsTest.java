@@ -3,23 +3,28 @@ package io.annealdb.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.RandomRows;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A scan for one row of each series begins as the scan of all rows does, wherever they lie. */
+/** A scan with a limit gives the rows that the scan of all begins with, wherever they lie. */
 class FirstRowsTest {
+    private static final SeriesPredicate EVERY = new SeriesPredicate.Every();
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void oneRowIsTheFirstOfAll(long seed) throws IOException {
+    void theRowsOfALimitAreTheFirstOfAll(long seed) throws IOException {
         Fixture fixture = new Fixture(seed);
         Random random = fixture.random;
         for (int step = 0; step < 12; step++) {
@@ -53,8 +58,50 @@ class FirstRowsTest {
                 long to = Math.max(one, other);
                 assertThat(scan(view, fields, from, to, ascending, 1))
                         .isEqualTo(scan(view, fields, from, to, ascending, Long.MAX_VALUE));
+                assertRanked(view, new ShardView.Scan(EVERY, fields, from, to, ascending), random);
             }
         }
+    }
+
+    private static void assertRanked(ShardView view, ShardView.Scan all, Random random) {
+        int rowsMax = 1 + random.nextInt(random.nextBoolean() ? 3 : 40);
+        List<String> tags = random.nextBoolean() ? List.of() : List.of("none", "host");
+        List<Row> given =
+                inOrder(
+                        view,
+                        new ShardView.Scan(
+                                EVERY,
+                                all.fields(),
+                                all.minTime(),
+                                all.maxTime(),
+                                all.ascending(),
+                                rowsMax,
+                                List.of(),
+                                Optional.of(tags)),
+                        tags);
+        assertThat(given.stream().limit(rowsMax).toList())
+                .isEqualTo(inOrder(view, all, tags).stream().limit(rowsMax).toList());
+        assertThat(given).hasSizeLessThanOrEqualTo(2 * rowsMax);
+    }
+
+    private record Row(long time, SeriesKey series, List<Object> values) {}
+
+    private static List<Row> inOrder(ShardView view, ShardView.Scan scan, List<String> tags) {
+        List<Row> rows = new ArrayList<>();
+        view.scan(scan)
+                .forEachRemaining(
+                        run -> {
+                            for (int at = 0; at < run.size(); at++) {
+                                rows.add(new Row(run.times()[at], run.series(), row(run, at)));
+                            }
+                        });
+        Comparator<Row> order = Comparator.comparingLong(Row::time);
+        for (String tag : tags) {
+            order = order.thenComparing(row -> row.series().tag(tag));
+        }
+        order = order.thenComparing(Row::series);
+        rows.sort(scan.ascending() ? order : order.reversed());
+        return rows;
     }
 
     /** By series the first row given: its time, then its values. */
@@ -66,24 +113,16 @@ class FirstRowsTest {
             boolean ascending,
             long rowsMax) {
         Map<String, List<Object>> first = new TreeMap<>();
-        view.scan(
-                        new ShardView.Scan(
-                                new SeriesPredicate.Every(),
-                                fields,
-                                from,
-                                to,
-                                ascending,
-                                rowsMax,
-                                List.of()))
-                .forEachRemaining(run -> first.putIfAbsent(run.series().toString(), row(run)));
+        view.scan(new ShardView.Scan(EVERY, fields, from, to, ascending, rowsMax, List.of()))
+                .forEachRemaining(run -> first.putIfAbsent(run.series().toString(), row(run, 0)));
         return first;
     }
 
-    private static List<Object> row(SeriesColumns run) {
+    private static List<Object> row(SeriesColumns run, int at) {
         List<Object> row = new ArrayList<>();
-        row.add(run.times()[0]);
+        row.add(run.times()[at]);
         for (SeriesColumns.Column column : run.columns()) {
-            row.add(column.has(0) ? column.value(0) : "none");
+            row.add(column.has(at) ? column.value(at) : "none");
         }
         return row;
     }

@@ -260,6 +260,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return IntStream.range(0, all.size()).anyMatch(all.states()::hasAllResults);
     }
 
+    /** When the point came that a call has picked in a group, as far as memory has it. */
+    public OptionalLong pickedSoFar(GroupKey group, Aggregate call) {
+        int number = groups().numbers().find(group);
+        return number < 0 ? OptionalLong.empty() : groups().states().pickedTime(number, call);
+    }
+
     /** When the one point came that a call has picked over the whole range and the only group. */
     public OptionalLong pickedTime(Aggregate call) {
         HeldGroups all = read().groups();

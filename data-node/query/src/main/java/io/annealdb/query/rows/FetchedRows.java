@@ -27,6 +27,10 @@ final class FetchedRows implements SeriesSource {
         this.runs = runs;
     }
 
+    SeriesSource shard() {
+        return shard;
+    }
+
     boolean isEmpty() {
         return runs.isEmpty();
     }
@@ -53,6 +57,7 @@ final class FetchedRows implements SeriesSource {
                         && scan.maxTime() == fetched.maxTime()
                         && scan.ascending() == fetched.ascending()
                         && scan.rowsMax() <= fetched.rowsMax()
+                        && scan.ranking().equals(fetched.ranking())
                         && scan.fields().equals(fetched.fields())
                         && scan.ranges().equals(fetched.ranges());
         return covered ? runs(scan.series()).iterator() : shard.scan(scan);

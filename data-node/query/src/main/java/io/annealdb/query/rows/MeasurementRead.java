@@ -5,6 +5,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
+import io.annealdb.query.OpenScan;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
@@ -12,6 +13,7 @@ import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.Prefetch;
+import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
 import io.annealdb.query.plan.SeriesFilter;
@@ -23,6 +25,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -45,6 +48,8 @@ public final class MeasurementRead {
 
     /** Null unless only some of the series that the condition picks are wanted. */
     private SeriesPredicate picked;
+
+    private Optional<List<String>> ranking = Optional.empty();
 
     /**
      * @param fieldsOfStatement of all that FROM names: a name among them is a field in conditions,
@@ -114,13 +119,14 @@ public final class MeasurementRead {
     }
 
     /** The same rows, out of other sources. */
-    MeasurementRead from(List<SeriesSource> sources) {
+    public MeasurementRead from(List<SeriesSource> sources) {
         MeasurementRead other = new MeasurementRead(this, found.withSources(sources), names);
         other.wanted = wanted;
         other.conditionPlaces.putAll(conditionPlaces);
         other.reader = reader;
         other.everyRow = everyRow;
         other.picked = picked;
+        other.ranking = ranking;
         return other;
     }
 
@@ -131,8 +137,20 @@ public final class MeasurementRead {
         return other;
     }
 
+    /** The same for a statement with one group: its limit counts the rows of all series. */
+    public MeasurementRead ranked(RowOrder order) {
+        MeasurementRead other = from(sources());
+        other.ranking = everyRowCounts() && limitable() ? order.tags() : Optional.empty();
+        return other;
+    }
+
     public String measurement() {
         return found.name();
+    }
+
+    /** More than one where reads were put {@link #together}. */
+    public Set<String> measurements() {
+        return names;
     }
 
     public List<SeriesSource> sources() {
@@ -264,9 +282,22 @@ public final class MeasurementRead {
      */
     SourceScans scans(List<SeriesSource> some, ShardContent.Scan scan, QueryContext context) {
         return new SourceScans(
-                some,
-                source -> scan(source::scan, scan, context),
-                scan.minTime() > scan.maxTime() ? Prefetch.NONE : found.prefetch(some, scan));
+                some, source -> scan(source::scan, scan, context), prefetch(some, scan));
+    }
+
+    /** All that several sources give to a scan, for {@link FetchedRows}. */
+    SourceScans unfiltered(List<SeriesSource> some, ShardContent.Scan scan, QueryContext context) {
+        return new SourceScans(
+                some, source -> endingWith(context, source.scan(scan)), prefetch(some, scan));
+    }
+
+    private Prefetch prefetch(List<SeriesSource> some, ShardContent.Scan scan) {
+        return scan.minTime() > scan.maxTime() ? Prefetch.NONE : found.prefetch(some, scan);
+    }
+
+    /** Whether one of its shards is read on another node. */
+    boolean isElsewhere(ShardSource shard) {
+        return found.shards().isElsewhere(shard);
     }
 
     /** The same of one source, for one who reads other sources first. */
@@ -283,13 +314,22 @@ public final class MeasurementRead {
             return Collections.emptyIterator();
         }
         return new PickedRuns(
-                source.apply(scan),
+                endingWith(context, source.apply(scan)),
                 scanned -> {
                     context.checkCancelled();
                     budget.points(scanned.size());
                     SeriesColumns counted = counted(reader.read(scanned));
                     return counted.size() == 0 ? null : counted;
                 });
+    }
+
+    /** A LIMIT leaves scans unfinished; they would pile up, group after group. */
+    private static Iterator<SeriesColumns> endingWith(
+            QueryContext context, Iterator<SeriesColumns> scan) {
+        if (scan instanceof OpenScan open) {
+            context.room().onClose(open::abandon);
+        }
+        return scan;
     }
 
     /**
@@ -305,7 +345,8 @@ public final class MeasurementRead {
                 Math.min(maxTime, select.maxTime(select.lookback())),
                 select.ascending(),
                 limitable() ? rowsMax : Long.MAX_VALUE,
-                ranges);
+                ranges,
+                ranking);
     }
 
     private SeriesColumns counted(SeriesColumns run) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -80,6 +81,14 @@ public final class RowOrder {
 
     private static Comparator<Integer> byName(List<ColumnRef> columns) {
         return Comparator.comparing(place -> columns.get(place).name());
+    }
+
+    /** The tags that decide between rows of one time before keys do; empty if a field does too. */
+    Optional<List<String>> tags() {
+        return texts.size() > ofSeries.size()
+                ? Optional.empty()
+                : Optional.of(
+                        texts.stream().map(tag -> bound.columns().get(tag.place).name()).toList());
     }
 
     boolean ascending() {

@@ -52,10 +52,6 @@ public final class SeriesGroups {
         boolean has(SeriesKey series) {
             return group.isOf(series);
         }
-
-        public Part with(MeasurementRead other) {
-            return new Part(other, source, group, named, size);
-        }
     }
 
     /** Series of a group, as they are counted. */
@@ -265,6 +261,10 @@ public final class SeriesGroups {
         return last;
     }
 
+    public List<GroupKey> inOrder(boolean ascending) {
+        return GroupKey.ordered(groups.keySet().toArray(GroupKey[]::new), ascending);
+    }
+
     public Set<GroupKey> keys() {
         return groups.keySet();
     }
@@ -331,7 +331,7 @@ public final class SeriesGroups {
         return part -> new Part(to, sources.get(part.source), part.group, part.named, part.size);
     }
 
-    public List<Part> parts(GroupKey key) {
+    List<Part> parts(GroupKey key) {
         return groups.get(key);
     }
 }

@@ -1,19 +1,25 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.Lists;
+import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.rows.SeriesGroups.Part;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
- * The rows of a measurement, read a few shard groups at a time in the order of the answer: a LIMIT
- * ends the work before the other groups are touched. Each batch has four times the groups of the
- * one before, so a statement that needs them all asks each node only a few times more.
+ * Rows that are read a few shard groups at a time, in the order of the answer. So a LIMIT ends the
+ * work before the other groups are touched, and the scans that are open at once are bounded. Each
+ * batch has four times the groups of the one before: a statement that needs them all asks each node
+ * only a few times more.
  */
 public final class TimeBatches implements OrderedRows {
     /** Up to so many groups are read at once: the exchange that is saved costs more. */
@@ -21,66 +27,137 @@ public final class TimeBatches implements OrderedRows {
 
     private static final int GROWTH = 4;
 
-    private final MeasurementRead read;
-    private final Iterator<List<ShardSource>> groups;
-    private final BiFunction<MeasurementRead, QueryContext, OrderedRows> merge;
+    /** Each holds a block's rows, on another node also a stream. One shard group may have more. */
+    private static final int SCANS_MAX = 64;
+
+    private final Iterator<Function<QueryContext, OrderedRows>> batches;
     private final QueryContext context;
     private QueryContext ofBatch;
     private OrderedRows rows; // null before the first batch
-    private long batchGroups = 1;
 
     /**
-     * @param read one for which {@link #areWorthIt} holds
      * @param merge reads the rows of a batch, and counts what it holds in the context given
      */
-    public TimeBatches(
-            MeasurementRead read,
-            boolean ascending,
-            BiFunction<MeasurementRead, QueryContext, OrderedRows> merge,
+    private <T> TimeBatches(
+            List<List<T>> batches,
+            BiFunction<List<T>, QueryContext, OrderedRows> merge,
             QueryContext context) {
-        List<List<ShardSource>> inTime = groups(read);
-        this.read = read;
-        this.groups = (ascending ? inTime : Lists.reverse(inTime)).iterator();
-        this.merge = merge;
+        this.batches =
+                batches.stream()
+                        .<Function<QueryContext, OrderedRows>>map(
+                                batch -> held -> merge.apply(batch, held))
+                        .iterator();
         this.context = context;
         this.ofBatch = context.part();
+        context.room().onClose(() -> ofBatch.room().close());
     }
 
     /** Whether a read spans enough shard groups. */
     public static boolean areWorthIt(MeasurementRead read) {
-        return !read.ofSubquery() && groups(read).size() > GROUPS_AT_ONCE;
+        return !read.ofSubquery()
+                && shardGroups(read.sources(), TimeBatches::times, true).size() > GROUPS_AT_ONCE;
     }
 
-    /** The shards by time; those whose times overlap stay together. */
-    private static List<List<ShardSource>> groups(MeasurementRead read) {
-        List<ShardSource> shards =
-                read.sources().stream()
-                        .map(ShardSource.class::cast)
-                        .sorted(Comparator.comparingLong(shard -> shard.times().start()))
-                        .toList();
-        List<List<ShardSource>> groups = new ArrayList<>();
+    /**
+     * The rows of a measurement.
+     *
+     * @param read one for which {@link #areWorthIt} holds
+     * @param merge reads the rows of a batch, and counts what it holds in the context given
+     */
+    public static OrderedRows of(
+            MeasurementRead read,
+            boolean ascending,
+            BiFunction<MeasurementRead, QueryContext, OrderedRows> merge,
+            QueryContext context) {
+        return new TimeBatches(
+                batches(shardGroups(read.sources(), TimeBatches::times, ascending), 1, shard -> 0),
+                (shards, held) -> merge.apply(read.from(shards), held),
+                context);
+    }
+
+    /** The rows of one group of series, as {@link MergedSeries} has them. */
+    public static OrderedRows of(
+            List<Part> parts, RowOrder order, long rowsMax, QueryContext context) {
+        boolean limited = rowsMax < Long.MAX_VALUE;
+        int scans = parts.stream().mapToInt(TimeBatches::scans).sum();
+        if (scans <= (limited ? GROUPS_AT_ONCE : SCANS_MAX)
+                || parts.stream().anyMatch(part -> part.read().ofSubquery())) {
+            return new MergedSeries(parts, order, rowsMax, context);
+        }
+        // By their places: rows that are equal in all else stand in the order of the parts.
+        List<List<Integer>> groups =
+                shardGroups(
+                        IntStream.range(0, parts.size()).boxed().toList(),
+                        place -> times(parts.get(place).source()),
+                        order.ascending());
+        return new TimeBatches(
+                batches(groups, limited ? 1 : groups.size(), place -> scans(parts.get(place))),
+                (places, held) ->
+                        new MergedSeries(
+                                places.stream().sorted().map(parts::get).toList(),
+                                order,
+                                rowsMax,
+                                held),
+                context);
+    }
+
+    /** How many a merge keeps open for a part. */
+    private static int scans(Part part) {
+        return part.isFew() && part.source() instanceof ShardSource ? part.size() : 0;
+    }
+
+    private static TimeRange times(SeriesSource shard) {
+        return shard instanceof FetchedRows fetched
+                ? times(fetched.shard())
+                : ((ShardSource) shard).times();
+    }
+
+    /** By time; those whose times overlap stay together. */
+    private static <T> List<List<T>> shardGroups(
+            List<T> shards, Function<T, TimeRange> times, boolean ascending) {
+        List<T> sorted = new ArrayList<>(shards);
+        sorted.sort(Comparator.comparingLong(shard -> times.apply(shard).start()));
+        List<List<T>> groups = new ArrayList<>();
         long end = Long.MIN_VALUE;
-        for (ShardSource shard : shards) {
-            if (shard.times().start() >= end) {
+        for (T shard : sorted) {
+            if (times.apply(shard).start() >= end) {
                 groups.add(new ArrayList<>());
             }
             groups.get(groups.size() - 1).add(shard);
-            end = Math.max(end, shard.times().end());
+            end = Math.max(end, times.apply(shard).end());
         }
-        return groups;
+        return ascending ? groups : Lists.reverse(groups);
+    }
+
+    /**
+     * @param first how many groups the first batch has at most
+     */
+    private static <T> List<List<T>> batches(
+            List<List<T>> groups, int first, ToIntFunction<T> scansOf) {
+        List<List<T>> batches = new ArrayList<>();
+        long groupsMax = first;
+        for (int next = 0; next < groups.size(); ) {
+            List<T> batch = new ArrayList<>();
+            int scans = 0;
+            for (int taken = 0; taken < groupsMax && next < groups.size(); taken++) {
+                scans += groups.get(next).stream().mapToInt(scansOf).sum();
+                if (taken > 0 && scans > SCANS_MAX) {
+                    break;
+                }
+                batch.addAll(groups.get(next++));
+            }
+            batches.add(batch);
+            groupsMax = Math.min(groupsMax * GROWTH, groups.size());
+        }
+        return batches;
     }
 
     @Override
     public SeriesCursor head() {
-        while ((rows == null || rows.head() == null) && groups.hasNext()) {
-            List<SeriesSource> batch = new ArrayList<>();
-            for (long group = 0; group < batchGroups && groups.hasNext(); group++) {
-                batch.addAll(groups.next());
-            }
-            batchGroups *= GROWTH;
+        while ((rows == null || rows.head() == null) && batches.hasNext()) {
             ofBatch.room().close();
             ofBatch = context.part();
-            rows = merge.apply(read.from(batch), ofBatch);
+            rows = batches.next().apply(ofBatch);
         }
         return rows.head();
     }

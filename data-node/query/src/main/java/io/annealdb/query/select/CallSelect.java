@@ -85,7 +85,8 @@ final class CallSelect extends SelectRun {
                 listed
                         ? new SeriesGroups(MeasurementRead.together(reads), bound, shards, context)
                         : null;
-        stored = storedValues ? GroupValues.of(bound, all) : null;
+        List<GroupKey> inOrder = listed ? all.inOrder(groupsAscend()) : List.of();
+        stored = storedValues ? GroupValues.of(bound, all, inOrder, context) : null;
         BoundSelect whole = bound;
         if (!listed && bound.dimensions().isEmpty() && reads.size() == 1) {
             narrow(reads.get(0));
@@ -99,9 +100,7 @@ final class CallSelect extends SelectRun {
             totals.close();
             totals = aggregated(all);
         }
-        return listed
-                ? GroupKey.ordered(all.keys().toArray(GroupKey[]::new), groupsAscend()).iterator()
-                : totals.keys();
+        return listed ? inOrder.iterator() : totals.keys();
     }
 
     /** Reads all groups at once; if one of them is too large for that, each by itself. */
@@ -122,8 +121,7 @@ final class CallSelect extends SelectRun {
             if (all.keys().size() > CUT_MAX) {
                 throw e;
             }
-            GroupKey[] keys = all.keys().toArray(GroupKey[]::new);
-            return GroupKey.ordered(keys, groupsAscend()).iterator();
+            return all.inOrder(groupsAscend()).iterator();
         }
     }
 
@@ -188,7 +186,7 @@ final class CallSelect extends SelectRun {
                             edges -> {
                                 GroupTotals picked = new GroupTotals(edges, context.holding());
                                 asked.merge(
-                                        read.sources(),
+                                        ShardSequence.all(read.sources()),
                                         new Question.Totals(read.series(), edges),
                                         picked);
                                 return picked;
@@ -236,20 +234,28 @@ final class CallSelect extends SelectRun {
     private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
         for (MeasurementRead read :
                 MeasurementRead.together(reads.stream().filter(MeasurementRead::hasAny).toList())) {
+            ShardSequence sequence = ShardSequence.of(what, read, out);
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());
-                asked.merge(
-                        ShardTotals.firstThenLast(read.sources()),
-                        new Question.Totals(series, what),
-                        out);
+                asked.merge(sequence, new Question.Totals(series, what), out);
             } else {
-                MeasurementRead fetched =
-                        new RowFetch(shards, context).of(List.of(read), Long.MAX_VALUE).get(0);
-                List<SeriesSource> inOrder = ShardTotals.firstThenLast(fetched.sources());
-                try (SourceScans scans = fetched.scans(inOrder, Long.MAX_VALUE, context)) {
-                    scans.forEachRemaining(rows -> rows.forEachRemaining(out::add));
+                addRows(read, sequence, out);
+            }
+        }
+    }
+
+    private void addRows(MeasurementRead read, ShardSequence sequence, GroupTotals out) {
+        MeasurementRead fetched =
+                new RowFetch(shards, context)
+                        .of(List.of(read.from(sequence.sources())), Long.MAX_VALUE)
+                        .get(0);
+        try (SourceScans scans = fetched.scans(fetched.sources(), Long.MAX_VALUE, context)) {
+            for (SeriesSource source : sequence.sources()) {
+                if (sequence.endsBefore(source)) {
+                    return;
                 }
+                scans.next().forEachRemaining(out::add);
             }
         }
     }

@@ -11,14 +11,17 @@ import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.GroupHeads;
+import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.TimeBatches;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +33,37 @@ import java.util.Set;
  */
 final class GroupValues {
     private final BoundSelect bound;
-    private final SeriesGroups listed; // null where one scan reads all groups
+    private final Map<ColumnRef, GroupWindows> windows; // empty where one scan reads all groups
     private final GroupHeads heads; // null where each is read for itself
 
-    private GroupValues(BoundSelect bound, SeriesGroups listed, GroupHeads heads) {
+    private GroupValues(BoundSelect bound, Map<ColumnRef, GroupWindows> windows, GroupHeads heads) {
         this.bound = bound;
-        this.listed = listed;
+        this.windows = windows;
         this.heads = heads;
     }
 
-    /** Of groups that are each read for itself. */
-    static GroupValues of(BoundSelect bound, SeriesGroups listed) {
-        return new GroupValues(bound, listed, null);
+    /**
+     * Of groups that are each read for itself.
+     *
+     * @param inOrder as they will be asked for
+     */
+    static GroupValues of(
+            BoundSelect bound, SeriesGroups listed, List<GroupKey> inOrder, QueryContext context) {
+        Set<ColumnRef> columns = columns(bound);
+        Map<ColumnRef, GroupWindows> windows = new HashMap<>();
+        for (ColumnRef column : columns) {
+            List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
+            windows.put(
+                    column,
+                    new GroupWindows(
+                            listed,
+                            inOrder,
+                            read -> read.wanting(wanted),
+                            Long.MAX_VALUE,
+                            columns.size(),
+                            context));
+        }
+        return new GroupValues(bound, windows, null);
     }
 
     /**
@@ -55,8 +77,7 @@ final class GroupValues {
             boolean groupsAscend,
             OpenShards shards,
             QueryContext context) {
-        Set<ColumnRef> columns = new HashSet<>();
-        bound.calls().forEach(call -> gather(call, columns));
+        Set<ColumnRef> columns = columns(bound);
         boolean possible =
                 columns.size() == 1
                         && bound.aggregates().isEmpty()
@@ -84,13 +105,19 @@ final class GroupValues {
                         RowOrder.byTime(bound.select().ascending()),
                         Long.MAX_VALUE,
                         context);
-        return heads.read() ? new GroupValues(bound, null, heads) : null;
+        return heads.read() ? new GroupValues(bound, Map.of(), heads) : null;
     }
 
     /** Whether there is one group, in one source at most: it gains nothing from being held. */
     private static boolean isOneStream(BoundSelect bound, List<MeasurementRead> reads) {
         return bound.dimensions().isEmpty()
                 && reads.stream().mapToInt(read -> read.sources().size()).sum() <= 1;
+    }
+
+    private static Set<ColumnRef> columns(BoundSelect bound) {
+        Set<ColumnRef> columns = new HashSet<>();
+        bound.calls().forEach(call -> gather(call, columns));
+        return columns;
     }
 
     private static void gather(CallInput input, Set<ColumnRef> columns) {
@@ -115,23 +142,13 @@ final class GroupValues {
                     new MergedSeries(
                             Runs.byColumn(runs, new FieldType[] {column.type()}), order, ofGroup);
         }
-        List<SeriesGroups.Part> parts = listed.parts(group);
-        return column -> {
-            List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
-            // Parts of one read stay so: their shards are scanned in one call a node.
-            Map<MeasurementRead, MeasurementRead> reads = new IdentityHashMap<>();
-            parts.forEach(part -> reads.computeIfAbsent(part.read(), read -> read.wanting(wanted)));
-            return new MergedSeries(
-                    parts.stream().map(part -> part.with(reads.get(part.read()))).toList(),
-                    order,
-                    Long.MAX_VALUE,
-                    ofGroup);
-        };
+        return column ->
+                TimeBatches.of(windows.get(column).parts(group), order, Long.MAX_VALUE, ofGroup);
     }
 
     /** The rows of one group. */
     interface Rows {
         /** In the statement's order of time, with a field as their first column. */
-        MergedSeries with(ColumnRef field);
+        OrderedRows with(ColumnRef field);
     }
 }

@@ -10,8 +10,6 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,17 +50,18 @@ final class ShardTotals {
         long min = what.firstTime();
         long max = what.lastTime();
         List<SeriesSource> sources =
-                firstThenLast(all).stream()
+                ShardSequence.firstThenLast(all).stream()
                         .filter(source -> !((ShardSource) source).isOutside(min, max))
                         .toList();
         GroupTotals out = new GroupTotals(what, holding);
-        merge(sources, new Question.Totals(series, what), out);
+        merge(ShardSequence.all(sources), new Question.Totals(series, what), out);
         return out;
     }
 
     /** In the order of the shards, whichever answers first. */
-    void merge(List<SeriesSource> sources, Question.Totals question, GroupTotals out) {
-        List<ShardSource> stored = sources.stream().map(ShardSource.class::cast).toList();
+    void merge(ShardSequence sequence, Question.Totals question, GroupTotals out) {
+        List<ShardSource> stored =
+                sequence.sources().stream().map(ShardSource.class::cast).toList();
         for (List<ShardSource> several : Lists.partition(stored, LITTLE_AT_ONCE)) {
             Map<ShardSource, GroupTotals> totals = new HashMap<>();
             if (!planned.isEmpty()
@@ -75,7 +74,11 @@ final class ShardTotals {
             try (prefetch) {
                 for (ShardSource shard : several) {
                     GroupTotals known = totals.remove(shard);
-                    out.merge(known != null ? known : shards.ask(shard, question));
+                    if (known != null) {
+                        out.merge(known);
+                    } else if (!sequence.endsBefore(shard)) {
+                        out.merge(shards.ask(shard, question));
+                    }
                 }
             }
         }
@@ -99,14 +102,5 @@ final class ShardTotals {
         if (!changed.isEmpty()) {
             throw new OutdatedPlanException();
         }
-    }
-
-    /** InfluxDB's order of shards: what floats add up to depends on it in the last digit. */
-    static List<SeriesSource> firstThenLast(List<SeriesSource> sources) {
-        List<SeriesSource> order = new ArrayList<>(sources);
-        if (order.size() > 2) {
-            Collections.reverse(order.subList(1, order.size()));
-        }
-        return order;
     }
 }

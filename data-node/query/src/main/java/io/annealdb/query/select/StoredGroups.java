@@ -9,12 +9,14 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.GroupHeads;
+import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.TimeBatches;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,7 @@ final class StoredGroups {
     private final FieldType[] fieldTypes;
     private final long rowsMax;
     private final QueryContext context;
-    private SeriesGroups members; // where groups are read one by one; else null
+    private GroupWindows members; // where groups are read one by one; else null
     private GroupHeads heads; // where few rows of each group are needed; else null
 
     StoredGroups(BoundSelect bound, QueryContext context) {
@@ -71,9 +73,11 @@ final class StoredGroups {
                 return heads;
             }
         }
-        members = listed != null ? listed : new SeriesGroups(reads, bound, shards, context);
-        return GroupKey.ordered(members.keys().toArray(GroupKey[]::new), bound.select().ascending())
-                .iterator();
+        SeriesGroups all =
+                listed != null ? listed : new SeriesGroups(reads, bound, shards, context);
+        List<GroupKey> inOrder = all.inOrder(bound.select().ascending());
+        members = new GroupWindows(all, inOrder, read -> read, rowsMax, 1, context);
+        return inOrder.iterator();
     }
 
     /**
@@ -96,7 +100,7 @@ final class StoredGroups {
     OrderedRows rows(GroupKey group, QueryContext ofGroup) {
         return heads != null
                 ? merged(heads.runs())
-                : new MergedSeries(members.parts(group), order, rowsMax, ofGroup);
+                : TimeBatches.of(members.parts(group), order, rowsMax, ofGroup);
     }
 
     OrderedRows merged(List<StoredRun> runs) {

@@ -3,14 +3,14 @@ package io.annealdb.query.select;
 import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.CompiledSelect;
-import io.annealdb.query.rows.MergedSeries;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /** The values of one field in one group as they are stored, in the statement's order of time. */
 final class StoredPoints implements Iterator<CallPoint> {
-    private final MergedSeries rows;
+    private final OrderedRows rows;
     private final long min;
     private final long max;
 
@@ -18,7 +18,7 @@ final class StoredPoints implements Iterator<CallPoint> {
      * @param rows of the group, the field as their first column
      * @param lookback ns before the statement's range that count too
      */
-    StoredPoints(CompiledSelect select, MergedSeries rows, long lookback) {
+    StoredPoints(CompiledSelect select, OrderedRows rows, long lookback) {
         this.rows = rows;
         // Buckets of a subquery begin before the range that they are of.
         boolean all = lookback == select.lookback();

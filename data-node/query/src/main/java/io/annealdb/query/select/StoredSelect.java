@@ -17,6 +17,7 @@ import io.annealdb.query.plan.RowExpr;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
+import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.TimeBatches;
 import java.util.Arrays;
@@ -59,20 +60,21 @@ final class StoredSelect extends SelectRun {
         List<ColumnReader.Wanted> wanted = fields.stream().map(ColumnReader.Wanted::of).toList();
         List<String> tags =
                 bound.columns().stream().filter(ColumnRef::tag).map(ColumnRef::name).toList();
-        this.reads =
+        this.rowsMax = RawRows.lookedAt(bound.select());
+        List<MeasurementRead> shown =
                 reads.stream()
                         .map(read -> read.showing(wanted, tags))
                         .filter(MeasurementRead::givesRows)
                         .toList();
-        this.plain = PlainColumns.of(bound);
-        this.rowsMax = RawRows.lookedAt(bound.select());
-        this.stored = new StoredGroups(bound, this.context);
-        this.inBatches =
+        boolean oneLimitedGroup =
                 rowsMax < Long.MAX_VALUE
-                        && this.reads.size() == 1
+                        && shown.size() == 1
                         && bound.dimensions().isEmpty()
-                        && !limitsSeries()
-                        && TimeBatches.areWorthIt(this.reads.get(0));
+                        && !limitsSeries();
+        this.reads = oneLimitedGroup ? List.of(shown.get(0).ranked(RowOrder.of(bound))) : shown;
+        this.plain = PlainColumns.of(bound);
+        this.stored = new StoredGroups(bound, this.context);
+        this.inBatches = oneLimitedGroup && TimeBatches.areWorthIt(this.reads.get(0));
     }
 
     @Override
@@ -113,7 +115,7 @@ final class StoredSelect extends SelectRun {
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
         return rows(
                 inBatches
-                        ? new TimeBatches(
+                        ? TimeBatches.of(
                                 reads.get(0), bound.select().ascending(), this::batch, ofGroup)
                         : stored.rows(group, ofGroup));
     }

@@ -8,8 +8,8 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.query.OpenScan;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * their keys, each in order of time: so the point delivered last says what the next owner's stream
  * must leave out, and no row comes twice or is passed over.
  */
-final class ResumingScan implements Iterator<SeriesColumns> {
+final class ResumingScan implements OpenScan {
     private final FailoverShardSource source;
     private final ShardId shard;
     private final ShardContent.Scan scan;
@@ -31,6 +31,7 @@ final class ResumingScan implements Iterator<SeriesColumns> {
     private NodeId owner;
     private SeriesColumns next;
     private boolean ended;
+    private boolean abandoned;
 
     /** The last point delivered; null before the first. */
     private SeriesKey lastSeries;
@@ -45,6 +46,9 @@ final class ResumingScan implements Iterator<SeriesColumns> {
 
     @Override
     public boolean hasNext() {
+        if (abandoned) {
+            throw new IllegalStateException("the scan of shard " + shard + " was abandoned");
+        }
         while (next == null && !ended) {
             if (stream == null && !open()) {
                 ended = true;
@@ -224,6 +228,12 @@ final class ResumingScan implements Iterator<SeriesColumns> {
                                     column.texts());
         }
         return new SeriesColumns(run.series(), Arrays.copyOfRange(run.times(), from, to), columns);
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = !ended;
+        close();
     }
 
     void close() {

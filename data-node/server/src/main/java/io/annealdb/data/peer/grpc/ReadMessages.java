@@ -12,6 +12,7 @@ import io.annealdb.points.codec.ColumnsCodec;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
+import io.annealdb.proto.RowRanking;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
@@ -20,6 +21,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
 import java.util.Iterator;
+import java.util.Optional;
 
 /** Scans and totals as messages. */
 final class ReadMessages {
@@ -42,8 +44,9 @@ final class ReadMessages {
     }
 
     static ScanRequest encode(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
-        return ScanRequest.newBuilder()
-                .setShardId(shard.value())
+        ScanRequest.Builder out = ScanRequest.newBuilder();
+        scan.ranking().ifPresent(tags -> out.setRanking(RowRanking.newBuilder().addAllTags(tags)));
+        return out.setShardId(shard.value())
                 .setPredicate(encode(scan.series()))
                 .addAllFields(scan.fields())
                 .setMinTime(scan.minTime())
@@ -72,7 +75,10 @@ final class ReadMessages {
                 request.getMaxTime(),
                 request.getAscending(),
                 request.getRowsMax() > 0 ? request.getRowsMax() : Long.MAX_VALUE,
-                request.getRangesList().stream().map(ReadMessages::decode).toList());
+                request.getRangesList().stream().map(ReadMessages::decode).toList(),
+                request.hasRanking()
+                        ? Optional.of(request.getRanking().getTagsList())
+                        : Optional.empty());
     }
 
     static Question.Totals decode(TotalsRequest request) {

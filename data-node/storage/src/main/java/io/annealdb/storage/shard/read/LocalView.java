@@ -43,6 +43,9 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** The same where a row of each is wanted. */
     private static final int PART_ROWS_MIN = 128;
 
+    /** The same where the first rows of all series are wanted: each part gives that many. */
+    private static final int PART_RANKED_MIN = 32_768;
+
     /** So few series are looked for one by one, rather than all that the shard holds listed. */
     private static final int LISTED_MIN = 256;
 
@@ -323,6 +326,9 @@ public final class LocalView extends IndexedNames implements ShardView {
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
         int seriesMin = scan.rowsMax() == 1 ? PART_ROWS_MIN : PART_SERIES_MIN;
+        if (RankedScan.isWorthIt(scan, series)) {
+            seriesMin = PART_RANKED_MIN;
+        }
         int count = Math.max(1, Math.min(partsMax, series.size() / seriesMin));
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {

@@ -27,7 +27,9 @@ final class SnapshotPart implements ShardView.Part {
 
     @Override
     public Iterator<SeriesColumns> rows() {
-        return new SnapshotScan(snapshot, series, lanesOf, scan);
+        return RankedScan.isWorthIt(scan, series)
+                ? RankedScan.rows(snapshot, series, lanesOf, scan)
+                : new SnapshotScan(snapshot, series, lanesOf, scan);
     }
 
     @Override

@@ -1,0 +1,90 @@
+package io.annealdb.query.select;
+
+import io.annealdb.points.TimeRange;
+import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.plan.CallSpec.Aggregate;
+import io.annealdb.query.rows.MeasurementRead;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * The order in which the sources of an aggregate are read, and where that may end. A statement of
+ * {@code last()} alone begins with the newest shard, and ends once each call has a point that no
+ * older shard can beat; likewise {@code first()}. That takes groups that are known beforehand, one
+ * a measurement: so no GROUP BY.
+ *
+ * @param ends whether neither a source nor one after it can change the result
+ */
+record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
+    /** Each source is read, in this order. */
+    static ShardSequence all(List<SeriesSource> sources) {
+        return new ShardSequence(sources, source -> false);
+    }
+
+    /** InfluxDB's order of shards: what floats add up to depends on it in the last digit. */
+    static List<SeriesSource> firstThenLast(List<SeriesSource> sources) {
+        List<SeriesSource> order = new ArrayList<>(sources);
+        if (order.size() > 2) {
+            Collections.reverse(order.subList(1, order.size()));
+        }
+        return order;
+    }
+
+    /**
+     * @param picked takes what the sources come to, one after the other
+     */
+    static ShardSequence of(Aggregation what, MeasurementRead read, GroupTotals picked) {
+        List<SeriesSource> sources = firstThenLast(read.sources());
+        boolean last = isOnly("last", what);
+        if (!last && !isOnly("first", what)
+                || !what.tags().isEmpty()
+                || what.times().interval() > 0
+                || !read.rereadable()) {
+            return all(sources);
+        }
+        // Times ascend in the order of the search; shards of one time keep their order.
+        ToLongFunction<SeriesSource> begin =
+                source -> {
+                    TimeRange times = ((ShardSource) source).times();
+                    return last ? ~(times.end() - 1) : times.start();
+                };
+        sources.sort(Comparator.comparingLong(begin));
+        List<GroupKey> groups =
+                read.measurements().stream()
+                        .map(name -> GroupKey.of(name, List.of(), List.of()))
+                        .toList();
+        return new ShardSequence(
+                sources,
+                source -> arePickedBefore(begin.applyAsLong(source), last, what, groups, picked));
+    }
+
+    private static boolean isOnly(String function, Aggregation what) {
+        return what.calls().stream().allMatch(call -> call.function().equals(function));
+    }
+
+    private static boolean arePickedBefore(
+            long begin, boolean last, Aggregation what, List<GroupKey> groups, GroupTotals picked) {
+        for (GroupKey group : groups) {
+            for (Aggregate call : what.calls()) {
+                OptionalLong time = picked.pickedSoFar(group, call);
+                if (time.isEmpty() || (last ? ~time.getAsLong() : time.getAsLong()) >= begin) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    boolean endsBefore(SeriesSource source) {
+        return ends.test(source);
+    }
+}

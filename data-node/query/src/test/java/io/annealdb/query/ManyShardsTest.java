@@ -1,0 +1,113 @@
+package io.annealdb.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.grammar.InfluxQl;
+import io.annealdb.query.statement.SelectExecutor;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What statements over many shard groups read, and keep open, to give the same answers. */
+class ManyShardsTest {
+    private static final int HOSTS = 12;
+    private static final int GROUPS = 10;
+
+    /** Too little for the rows of all hosts, so that groups are read one after the other. */
+    private static final long SMALL_SHARE = 64 << 10;
+
+    /** Host 5 has twenty times the rows of the others; g is in the third shard group alone. */
+    private static FakeCluster cluster(long groupNs) {
+        FakeCluster cluster = new FakeCluster(groupNs, 2, 50).create("db");
+        for (int host = 0; host < HOSTS; host++) {
+            for (int time = host % 2; time < GROUPS * 1_000; time += host == 5 ? 5 : 100) {
+                String fields = "f=" + (time * 7 + host) % 101 + (time / 1_000 == 2 ? ",g=1" : "");
+                cluster.write("db", "m,h=h" + host + " " + fields + " " + time);
+            }
+        }
+        return cluster.write("db", "n f=1 4321");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM m",
+                "SELECT * FROM m, m WHERE h = 'h1' OR h = 'h3' ORDER BY time DESC",
+                "SELECT * FROM m GROUP BY h",
+                "SELECT * FROM m WHERE f > 90 GROUP BY h ORDER BY time DESC LIMIT 3 OFFSET 1",
+                "SELECT difference(f), difference(g) FROM m GROUP BY h",
+                "SELECT cumulative_sum(f) FROM m WHERE time > 700 GROUP BY h SLIMIT 9 SOFFSET 1",
+                "SELECT count(f) FROM (SELECT f FROM m WHERE f > 9 GROUP BY h LIMIT 20)",
+                "SELECT last(f), last(g) FROM m",
+                "SELECT first(g), f FROM m WHERE f > 97 AND h = 'h5'",
+                "SELECT last(f) FROM m, n WHERE time < 7500",
+                "SELECT first(*) FROM /.*/ ORDER BY time DESC"
+            })
+    void theAnswerIsThatOfOneShardGroup(String statement) {
+        String expected = Answer.of(cluster(1_000_000), statement);
+        assertThat(expected).contains(" | ");
+        FakeCluster cluster = cluster(1_000);
+        assertThat(Answer.of(cluster, statement)).isEqualTo(expected);
+        cluster.elsewhere();
+        for (long share : new long[] {1, 16 << 10, SMALL_SHARE, 1 << 20}) {
+            assertThat(Answer.of(cluster, statement, Contexts.withShare(share)))
+                    .as("with a share of %d bytes", share)
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void lastAndFirstEndAtTheGroupThatHasTheirPoints() {
+        assertThat(scans(cluster(1_000), "SELECT last(f) FROM m")).isEqualTo(2);
+        assertThat(scans(cluster(1_000), "SELECT first(f), first(g) FROM m")).isEqualTo(3 * 2);
+        assertThat(scans(cluster(1_000), "SELECT last(f) FROM m GROUP BY h")).isEqualTo(GROUPS * 2);
+    }
+
+    @Test
+    void groupsOnOtherNodesShareTheirScans() {
+        FakeCluster cluster = new FakeCluster(1_000, 1, 500).create("db");
+        for (int row = 0; row < 3 * 11_000; row++) { // more in each shard than a short read takes
+            cluster.write("db", "m,h=h" + row % 100 + " f=1,g=2 " + row / 11);
+        }
+        String statement = "SELECT difference(f), difference(g) FROM m GROUP BY h";
+        assertThat(scans(cluster, statement)).isEqualTo(100 * 3 * 2);
+        assertThat(scans(cluster.elsewhere(), statement)).as("three windows").isEqualTo(3 * 3 * 2);
+    }
+
+    @Test
+    void fewScansAreOpenAtOnce() {
+        FakeCluster cluster = cluster(1_000);
+        assertThat(mostOpenScans(cluster, "SELECT * FROM m")).isBetween(1, 64);
+        assertThat(mostOpenScans(cluster, "SELECT * FROM m WHERE f > 9 GROUP BY h LIMIT 1"))
+                .as("neither those of later shard groups, nor those of earlier hosts")
+                .isEqualTo(1);
+    }
+
+    private static int scans(FakeCluster cluster, String statement) {
+        int before = cluster.scans();
+        read(cluster, statement, Contexts.withShare(1 << 28), () -> {});
+        return cluster.scans() - before;
+    }
+
+    private static int mostOpenScans(FakeCluster cluster, String statement) {
+        int before = cluster.openScans();
+        int[] most = {0};
+        read(
+                cluster,
+                statement,
+                Contexts.withShare(1),
+                () -> most[0] = Math.max(most[0], cluster.openScans() - before));
+        return most[0];
+    }
+
+    private static void read(
+            FakeCluster cluster, String statement, QueryContext context, Runnable atEachRow) {
+        SelectStatement select = (SelectStatement) InfluxQl.parse(statement, Map.of()).get(0);
+        try (QueryResult result = new SelectExecutor(cluster).execute(select, context)) {
+            result.forEachRemaining(
+                    series -> series.rows().forEachRemaining(row -> atEachRow.run()));
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.cache.CachedSeries;
+import io.annealdb.storage.shard.state.Snapshot;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * The first rows of many series together, as {@link ShardView.Scan#ranking} has them. The times of
+ * blocks and caches bound what a series can contribute, so few series are decoded. For one thread.
+ *
+ * <pre>
+ *   series ── bound beats the last row kept? ─▶ batch ── best bound first ─▶ times of its rows
+ *   at the end: a plain scan of the series that have rows kept, up to the time of the last one
+ * </pre>
+ */
+final class RankedScan {
+    /** Series that are ranked by their bounds before any of them is read. */
+    private static final int BATCH = 4_096;
+
+    /** Bounds the heap of a scan: a few hundred bytes a row that is kept. */
+    private static final int ROWS_MAX = 10_000;
+
+    private final Snapshot snapshot;
+    private final LanesByMeasurement lanesOf;
+    private final ShardView.Scan scan;
+    private final String[] tags;
+    private final List<Snapshot.Part> caches;
+    private final SeriesReader reader;
+
+    /** The best rows so far; the last of them is at the head. */
+    private final PriorityQueue<Rank> kept = new PriorityQueue<>(Comparator.reverseOrder());
+
+    private RankedScan(Snapshot snapshot, LanesByMeasurement lanesOf, ShardView.Scan scan) {
+        this.snapshot = snapshot;
+        this.lanesOf = lanesOf;
+        this.scan = scan;
+        this.tags = scan.ranking().orElseThrow().toArray(String[]::new);
+        this.caches = snapshot.caches();
+        this.reader = new SeriesReader(snapshot);
+    }
+
+    static boolean isWorthIt(ShardView.Scan scan, Candidates series) {
+        return scan.ranking().isPresent() && scan.rowsMax() <= ROWS_MAX && series.size() > 1;
+    }
+
+    static Iterator<SeriesColumns> rows(
+            Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
+        RankedScan ranked = new RankedScan(snapshot, lanesOf, scan);
+        ranked.rank(series);
+        return ranked.rowsKept();
+    }
+
+    /** Where a row stands in the order of the scan. */
+    private final class Rank implements Comparable<Rank> {
+        private final Candidate series;
+        private final long time;
+        private String[] values; // of the tags; null until times are equal
+
+        Rank(Candidate series, long time) {
+            this.series = series;
+            this.time = time;
+        }
+
+        private String[] values() {
+            if (values == null) {
+                values = series.key().tags(tags);
+            }
+            return values;
+        }
+
+        @Override
+        public int compareTo(Rank other) {
+            int order = Long.compare(time, other.time);
+            if (order == 0 && tags.length > 0) {
+                order = Arrays.compare(values(), other.values());
+            }
+            if (order == 0) {
+                order = series.key().compareTo(other.series.key());
+            }
+            return scan.ascending() ? order : -order;
+        }
+    }
+
+    private void rank(Candidates series) {
+        SeriesPlaces places = SeriesPlaces.of(snapshot, series);
+        List<Rank> batch = new ArrayList<>();
+        for (Candidate each : series) {
+            Rank bound = bound(each, places);
+            if (bound != null && isAmongFirst(bound)) {
+                batch.add(bound);
+            }
+            if (batch.size() == BATCH) {
+                read(batch);
+            }
+        }
+        read(batch);
+    }
+
+    /** No row of the series ranks before it; null if it has none in the scan's time. */
+    private Rank bound(Candidate series, SeriesPlaces places) {
+        long min = Long.MAX_VALUE;
+        long max = Long.MIN_VALUE;
+        places.find(series.id());
+        for (int file = 0; file < snapshot.files().size(); file++) {
+            BlockFile blocks = snapshot.files().get(file).file();
+            int end = places.endBlock(file);
+            for (int block = places.firstBlock(file); block < end; block++) {
+                if (overlaps(blocks.minTime(block), blocks.maxTime(block))) {
+                    min = Math.min(min, blocks.minTime(block));
+                    max = Math.max(max, blocks.maxTime(block));
+                }
+            }
+        }
+        for (Snapshot.Part cache : caches) {
+            CachedSeries held = cache.held(series.key());
+            if (held != null && overlaps(held.minTime(), held.maxTime())) {
+                min = Math.min(min, held.minTime());
+                max = Math.max(max, held.maxTime());
+            }
+        }
+        long time =
+                scan.ascending() ? Math.max(min, scan.minTime()) : Math.min(max, scan.maxTime());
+        return min > max ? null : new Rank(series, time);
+    }
+
+    private boolean overlaps(long minTime, long maxTime) {
+        return minTime <= scan.maxTime() && scan.minTime() <= maxTime;
+    }
+
+    private boolean isAmongFirst(Rank row) {
+        return kept.size() < scan.rowsMax() || row.compareTo(kept.peek()) < 0;
+    }
+
+    /** Empties the batch. */
+    private void read(List<Rank> batch) {
+        PriorityQueue<Rank> bounds = new PriorityQueue<>(batch);
+        batch.clear();
+        while (!bounds.isEmpty() && isAmongFirst(bounds.peek())) {
+            read(bounds.poll().series);
+        }
+    }
+
+    private void read(Candidate series) {
+        ScanLanes lanes = lanesOf.of(series.key());
+        if (lanes.isEmpty()) {
+            return;
+        }
+        reader.start(lanes.lanes, series.key(), series.id(), SeriesReader.Wanted.of(narrowed()));
+        SeriesColumns run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
+        while (run != null && keepsAll(series, run.times())) {
+            run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
+        }
+    }
+
+    private boolean keepsAll(Candidate series, long[] times) {
+        for (long time : times) {
+            Rank row = new Rank(series, time);
+            if (!isAmongFirst(row)) {
+                return false;
+            }
+            kept.add(row);
+            if (kept.size() > scan.rowsMax()) {
+                kept.poll();
+            }
+        }
+        return true;
+    }
+
+    /** The scan without the times after the last row that is needed. */
+    private ShardView.Scan narrowed() {
+        if (kept.size() < scan.rowsMax()) {
+            return scan;
+        }
+        long last = kept.peek().time;
+        return new ShardView.Scan(
+                scan.series(),
+                scan.fields(),
+                scan.ascending() ? scan.minTime() : last,
+                scan.ascending() ? last : scan.maxTime(),
+                scan.ascending(),
+                scan.rowsMax(),
+                scan.ranges());
+    }
+
+    private Iterator<SeriesColumns> rowsKept() {
+        Map<Integer, SeriesKey> keys = new HashMap<>();
+        kept.forEach(row -> keys.put(row.series.id(), row.series.key()));
+        int[] ids =
+                keys.keySet().stream()
+                        .sorted(Comparator.comparing(keys::get))
+                        .mapToInt(Integer::intValue)
+                        .toArray();
+        Candidates series =
+                new ListedCandidates(ids, () -> keys::get, RoaringBitmap.bitmapOfUnordered(ids));
+        return new SnapshotScan(snapshot, series, lanesOf, narrowed());
+    }
+}

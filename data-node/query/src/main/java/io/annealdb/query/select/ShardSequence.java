@@ -62,9 +62,11 @@ record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
                 read.measurements().stream()
                         .map(name -> GroupKey.of(name, List.of(), List.of()))
                         .toList();
+        List<Aggregate> calls =
+                what.calls().stream().filter(call -> call.argument().field()).toList();
         return new ShardSequence(
                 sources,
-                source -> arePickedBefore(begin.applyAsLong(source), last, what, groups, picked));
+                source -> arePickedBefore(begin.applyAsLong(source), last, calls, groups, picked));
     }
 
     private static boolean isOnly(String function, Aggregation what) {
@@ -72,9 +74,9 @@ record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
     }
 
     private static boolean arePickedBefore(
-            long begin, boolean last, Aggregation what, List<GroupKey> groups, GroupTotals picked) {
+            long begin, boolean last, List<Aggregate> calls, List<GroupKey> groups, GroupTotals picked) {
         for (GroupKey group : groups) {
-            for (Aggregate call : what.calls()) {
+            for (Aggregate call : calls) {
                 OptionalLong time = picked.pickedSoFar(group, call);
                 if (time.isEmpty() || (last ? ~time.getAsLong() : time.getAsLong()) >= begin) {
                     return false;

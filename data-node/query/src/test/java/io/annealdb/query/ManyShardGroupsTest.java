@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What statements over many shard groups read, and keep open, to give the same answers. */
-class ManyShardsTest {
+class ManyShardGroupsTest {
     private static final int HOSTS = 12;
     private static final int GROUPS = 10;
 
@@ -41,6 +41,7 @@ class ManyShardsTest {
                 "SELECT cumulative_sum(f) FROM m WHERE time > 700 GROUP BY h SLIMIT 9 SOFFSET 1",
                 "SELECT count(f) FROM (SELECT f FROM m WHERE f > 9 GROUP BY h LIMIT 20)",
                 "SELECT last(f), last(g) FROM m",
+                "SELECT last(f), last(nowhere) FROM m",
                 "SELECT first(g), f FROM m WHERE f > 97 AND h = 'h5'",
                 "SELECT last(f) FROM m, n WHERE time < 7500",
                 "SELECT first(*) FROM /.*/ ORDER BY time DESC"

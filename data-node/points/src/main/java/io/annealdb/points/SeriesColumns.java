@@ -25,6 +25,21 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
             return type != null && (present == null || present[row]);
         }
 
+        private Column rows(int[] places, int count) {
+            if (type == null) {
+                return this;
+            }
+            long[] pickedBits = new long[count];
+            boolean[] pickedPresent = present == null ? null : new boolean[count];
+            for (int i = 0; i < count; i++) {
+                pickedBits[i] = bits[places[i]];
+                if (present != null) {
+                    pickedPresent[i] = present[places[i]];
+                }
+            }
+            return new Column(type, pickedBits, pickedPresent, texts);
+        }
+
         public FieldValue value(int row) {
             return switch (type) {
                 case FLOAT -> new FieldValue.FloatValue(Double.longBitsToDouble(bits[row]));
@@ -52,6 +67,19 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
             }
         }
         return bytes;
+    }
+
+    /** The rows at some places, in that order; tables of texts are shared. */
+    public SeriesColumns rows(int[] places, int count) {
+        long[] pickedTimes = new long[count];
+        for (int i = 0; i < count; i++) {
+            pickedTimes[i] = times[places[i]];
+        }
+        Column[] picked = new Column[columns.length];
+        for (int column = 0; column < picked.length; column++) {
+            picked[column] = columns[column].rows(places, count);
+        }
+        return new SeriesColumns(series, pickedTimes, picked);
     }
 
     public int size() {

@@ -150,6 +150,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::openScans).sum();
     }
 
+    int totals() {
+        return shards().mapToInt(FakeShard::totals).sum();
+    }
+
     int scans() {
         return shards().mapToInt(FakeShard::scans).sum();
     }

@@ -46,6 +46,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int closed;
     private int scans;
     private int openScans;
+    private int totals;
 
     FakeShard(long id, TimeRange times, int runLength) {
         this.times = times;
@@ -66,6 +67,11 @@ final class FakeShard implements ShardSource, ShardContent {
 
     boolean isClosed() {
         return opened == closed;
+    }
+
+    /** How often it has aggregated its rows itself. */
+    int totals() {
+        return totals;
     }
 
     int openScans() {
@@ -245,14 +251,20 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     @SuppressWarnings("unchecked") // totals for totals
     public <A> A ask(Question<A> question) {
-        A answer = question.answer(this, Question.Means.ALONE);
-        return question instanceof Question.Totals asked
-                ? (A) sent(asked.what(), (GroupTotals) answer)
-                : answer;
+        if (!(question instanceof Question.Totals asked)) {
+            return question.answer(this, Question.Means.ALONE);
+        }
+        totals++;
+        Aggregation there = Aggregation.decode(asked.what().encode());
+        return (A)
+                sent(
+                        asked.what(),
+                        new Question.Totals(asked.series(), there)
+                                .answer(this, Question.Means.ALONE));
     }
 
     private static GroupTotals sent(Aggregation what, GroupTotals totals) {
-        GroupTotals arrived = new GroupTotals(Aggregation.decode(what.encode()), bytes -> {});
+        GroupTotals arrived = new GroupTotals(what, bytes -> {});
         totals.encode(64).forEachRemaining(part -> arrived.merge(GroupTotals.decode(what, part)));
         totals.close();
         return arrived;

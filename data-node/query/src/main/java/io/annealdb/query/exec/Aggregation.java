@@ -1,42 +1,90 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.FieldType;
-import io.annealdb.points.codec.ByteReader;
-import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
-import io.annealdb.query.plan.TimeBuckets;
-import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a statement makes of the rows of its groups.
  *
  * @param tags that groups are told apart by, sorted
+ * @param beside the columns that are shown of the points that a selector picks
+ * @param filter which rows count
  */
-public record Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
+public record Aggregation(
+        List<String> tags,
+        List<Aggregate> calls,
+        ReadTimes times,
+        List<ColumnRef> beside,
+        RowFilter filter) {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
+
+    /** Bound the points of a group, which are sent in one message. */
+    private static final int POINTS_A_BUCKET_MAX = 256;
+
+    private static final long POINTS_MAX = 100_000;
 
     public Aggregation {
         tags = List.copyOf(tags);
         calls = List.copyOf(calls);
+        beside = List.copyOf(beside);
     }
 
-    /** Whether it can be computed where the rows lie: states of all calls travel. */
+    /** Of all rows, and with nothing beside the calls. */
+    public Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
+        this(tags, calls, times, List.of(), RowFilter.NONE);
+    }
+
+    /** The same as a shard computes it, where no rows are looked at by whoever merges. */
+    public Aggregation with(List<ColumnRef> columns, RowFilter rows) {
+        return new Aggregation(tags, calls, times, columns, rows);
+    }
+
+    /** Whether the states of all calls are of one result a bucket, and can take summaries. */
     public boolean portable() {
-        return !calls.isEmpty()
-                && calls.stream()
-                        .allMatch(
-                                call ->
-                                        PORTABLE.contains(call.function())
-                                                && call.argument().field()
-                                                && call.lookback() == times.lookback());
+        return hasOnly(call -> PORTABLE.contains(call.function()));
+    }
+
+    /** Whether nodes of all releases compute it. */
+    public boolean isBasic() {
+        return beside.isEmpty() && !filter.hasCondition() && portable();
+    }
+
+    /** Whether it can be computed where the rows lie. */
+    public boolean canBeSent() {
+        return filter.canBeSent() && (beside.isEmpty() && portable() || picksFewPoints());
+    }
+
+    private boolean picksFewPoints() {
+        if (!hasOnly(call -> PORTABLE.contains(call.function()) || isExtremes(call))) {
+            return false;
+        }
+        double buckets =
+                times.interval() == 0 ? 1 : ((double) lastTime() - firstTime()) / times.interval();
+        double points = calls.stream().mapToDouble(call -> Math.max(1, call.parameter())).sum();
+        return points <= POINTS_A_BUCKET_MAX && points * buckets <= POINTS_MAX;
+    }
+
+    private static boolean isExtremes(Aggregate call) {
+        return call.function().equals("top") || call.function().equals("bottom");
+    }
+
+    private boolean hasOnly(Predicate<Aggregate> kind) {
+        for (Aggregate call : calls) {
+            if (!kind.test(call)
+                    || !call.argument().field()
+                    || call.lookback() != times.lookback()) {
+                return false;
+            }
+        }
+        return !calls.isEmpty();
     }
 
     /** The first time that counts, ns, included. */
@@ -54,72 +102,31 @@ public record Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes ti
         return reader().scanned();
     }
 
-    /** Gives each call's column as the call reads it. */
+    /** Gives each call's column as the call reads it, the fields beside, those of the filter. */
     ColumnReader reader() {
-        return new ColumnReader(
-                calls.stream()
-                        .map(Aggregate::argument)
-                        .map(field -> new ColumnReader.Wanted(field.name(), field.type()))
-                        .toList());
+        List<ColumnReader.Wanted> wanted = new ArrayList<>();
+        calls.forEach(call -> wanted.add(ColumnReader.Wanted.of(call.argument())));
+        for (ColumnRef column : beside) {
+            if (column.field()) {
+                wanted.add(ColumnReader.Wanted.of(column));
+            }
+        }
+        wanted.addAll(filter.columns());
+        return new ColumnReader(wanted);
+    }
+
+    PickedRow pickedRow() {
+        return beside.isEmpty() ? PickedRow.NONE : new PickedRow(beside, calls.size(), null);
     }
 
     public byte[] encode() {
-        ByteWriter out = new ByteWriter(256);
-        out.writeUnsigned(tags.size());
-        tags.forEach(out::writeText);
-        out.writeUnsigned(calls.size());
-        for (Aggregate call : calls) {
-            out.writeText(call.function());
-            out.writeText(call.argument().name());
-            out.writeByte(call.argument().type().code());
-        }
-        out.writeLong(times.minTime());
-        out.writeLong(times.maxTime());
-        out.writeUnsigned(times.interval());
-        out.writeZigzag(times.buckets().offset());
-        out.writeText(times.buckets().zone().getId());
-        out.writeByte(times.ascending() ? 1 : 0);
-        out.writeUnsigned(times.boundedLookback());
-        return out.toBytes();
+        return AggregationCodec.encode(this);
     }
 
     /**
-     * @throws MalformedException if these are no such bytes, or of a call that this node lacks
+     * @throws MalformedException if these are no such bytes, or of a call that this node is missing
      */
     public static Aggregation decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes, 0, bytes.length);
-        List<String> tags = new ArrayList<>();
-        for (int left = in.readCount(in.remaining(), "tags"); left > 0; left--) {
-            tags.add(in.readText());
-        }
-        List<ColumnRef> arguments = new ArrayList<>();
-        List<String> functions = new ArrayList<>();
-        for (int left = in.readCount(in.remaining(), "calls"); left > 0; left--) {
-            functions.add(in.readText());
-            arguments.add(new ColumnRef(in.readText(), FieldType.ofCode(in.readByte()), false));
-        }
-        long min = in.readLong();
-        long max = in.readLong();
-        try {
-            TimeBuckets buckets =
-                    new TimeBuckets(in.readUnsigned(), in.readZigzag(), ZoneId.of(in.readText()));
-            boolean ascending = in.readByte() == 1;
-            long lookback = in.readUnsigned();
-            in.end();
-            List<Aggregate> calls = new ArrayList<>();
-            for (int i = 0; i < functions.size(); i++) {
-                calls.add(
-                        new Aggregate(functions.get(i), arguments.get(i), 0, List.of(), lookback));
-            }
-            Aggregation decoded =
-                    new Aggregation(
-                            tags, calls, new ReadTimes(min, max, buckets, ascending, lookback));
-            if (!decoded.portable()) {
-                throw new MalformedException("an aggregate that this node cannot compute");
-            }
-            return decoded;
-        } catch (DateTimeException | IllegalArgumentException e) {
-            throw new MalformedException("no aggregate: " + e.getMessage());
-        }
+        return AggregationCodec.decode(bytes);
     }
 }

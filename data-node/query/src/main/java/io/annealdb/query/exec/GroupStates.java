@@ -175,14 +175,14 @@ final class GroupStates {
                                         .anyMatch(slot -> !state.results(slot).isEmpty()));
     }
 
-    /** Only of portable states. */
+    /** For another node; only of an aggregation that can be sent. */
     void write(int group, ByteWriter out) {
         int[] slots = buckets.of(group);
         out.writeUnsigned(slots.length);
         for (int slot : slots) {
             out.writeLong(buckets.start(slot));
             for (int call = 0; call < states.size(); call++) {
-                portable(call).write(slot, out);
+                states.get(call).send(slot, out);
             }
         }
     }
@@ -192,7 +192,7 @@ final class GroupStates {
         for (int left = in.readCount(in.remaining(), "buckets"); left > 0; left--) {
             int slot = buckets.slot(group, in.readLong());
             for (int call = 0; call < states.size(); call++) {
-                portable(call).read(slot, in);
+                states.get(call).receive(slot, in);
             }
         }
     }

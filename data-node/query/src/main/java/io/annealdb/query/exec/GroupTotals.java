@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 public final class GroupTotals implements RowSink, AutoCloseable {
     private final Aggregation what;
     private final PickedRow beside;
+    private final boolean portable;
     private final boolean closed;
     private final boolean ascending;
     private final Holding holding;
@@ -46,7 +47,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Of all groups that have rows. */
     public GroupTotals(Aggregation what, Holding holding) {
-        this(what, PickedRow.NONE, null, true, holding);
+        this(what, what.pickedRow(), null, true, holding);
     }
 
     /**
@@ -64,6 +65,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.held = new HeldBytes(holding);
         this.what = what;
         this.beside = beside;
+        this.portable = what.portable();
         this.closed = wanted != null;
         this.ascending = ascending;
         if (closed) {
@@ -93,6 +95,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public boolean takes(SeriesSummary run) {
+        if (what.filter().hasCondition() || !portable) {
+            return false;
+        }
         boolean taken = groups().states().takes(group(run.series()), run, reader());
         notice();
         return taken;
@@ -100,7 +105,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public void take(SeriesColumns run) {
-        add(reader().read(run));
+        SeriesColumns columns = reader().read(run);
+        SeriesColumns counted =
+                what.filter().hasCondition() ? what.filter().counted(columns, false) : columns;
+        if (counted.size() > 0) {
+            add(counted);
+        }
     }
 
     /** Takes in a run whose first columns are the arguments of the aggregates, in order. */

@@ -16,6 +16,7 @@ import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -285,15 +286,8 @@ public sealed interface Question<A> {
 
         @Override
         public GroupTotals answer(ShardContent copy, Means means) {
-            ShardContent.Scan scan =
-                    new ShardContent.Scan(
-                            series,
-                            what.fields(),
-                            what.firstTime(),
-                            what.lastTime(),
-                            what.times().ascending());
             List<Callable<GroupTotals>> parts = new ArrayList<>();
-            for (ShardContent.Part part : copy.parts(scan, PARTS_A_THREAD * means.threads)) {
+            for (ShardContent.Part part : copy.parts(scan(), PARTS_A_THREAD * means.threads)) {
                 parts.add(() -> total(part, means.holding));
             }
             SharedWork<GroupTotals> work = new SharedWork<>(parts);
@@ -308,7 +302,32 @@ public sealed interface Question<A> {
             return all;
         }
 
+        /** The rows that are read. */
+        public ShardContent.Scan scan() {
+            return new ShardContent.Scan(
+                    series,
+                    what.fields(),
+                    what.firstTime(),
+                    what.lastTime(),
+                    what.times().ascending(),
+                    Long.MAX_VALUE,
+                    what.filter().ranges());
+        }
+
+        /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
+        public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
+            GroupTotals totals = new GroupTotals(what, holding);
+            while (rows.hasNext()) {
+                holding.accept(0);
+                totals.take(rows.next());
+            }
+            return totals;
+        }
+
         private GroupTotals total(ShardContent.Part part, Holding holding) {
+            if (what.filter().hasCondition()) {
+                return of(part.rows(), holding);
+            }
             GroupTotals totals = new GroupTotals(what, holding);
             part.read(
                     new RowSink() {

@@ -1,7 +1,9 @@
 package io.annealdb.query.partial;
 
+import com.google.common.collect.Comparators;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
@@ -10,6 +12,7 @@ import io.annealdb.query.plan.ColumnRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -18,15 +21,20 @@ import java.util.stream.Stream;
 
 /**
  * The points that top() or bottom() picks, the earlier of equal ones. With tags, at most one point
- * of each combination of their values.
+ * of each combination of their values; of equal points then that of the first combination.
  */
 final class ExtremesPartial implements PartialAggregate {
     /**
+     * @param series null unless keys break ties
      * @param place which of equal points came first; given when it is taken
      */
-    private record Point(Object value, double number, long time, long place, Object[] beside) {
+    private record Point(
+            Object value, double number, long time, SeriesKey series, long place, Object[] beside) {
         long heapBytes() {
-            return POINT_BYTES + Values.heapBytes(value) + Values.heapBytes(beside);
+            return POINT_BYTES
+                    + Values.heapBytes(value)
+                    + Values.heapBytes(beside)
+                    + (series == null ? 0 : series.heapBytes());
         }
     }
 
@@ -36,9 +44,13 @@ final class ExtremesPartial implements PartialAggregate {
     /** A queue, and its entry in a map by tags. */
     private static final int QUEUE_BYTES = 250;
 
+    private static final Comparator<Iterable<String>> BY_TAGS =
+            Comparators.lexicographical(Comparator.<String>naturalOrder());
+
     private final int count;
     private final Aggregate call;
     private final PickedRow beside;
+    private final Comparator<Point> byValueAndTime;
     private final Comparator<Point> better;
     private final Comparator<Point> worstFirst;
     private final List<Map<List<String>, Queue<Point>>> picked = new ArrayList<>();
@@ -54,9 +66,13 @@ final class ExtremesPartial implements PartialAggregate {
                         a.value() instanceof Long x && b.value() instanceof Long y
                                 ? Long.compare(x, y)
                                 : Double.compare(a.number(), b.number());
-        this.better =
+        this.byValueAndTime =
                 (call.function().equals("top") ? byValue.reversed() : byValue)
                         .thenComparingLong(Point::time);
+        this.better =
+                beside.breaksTiesByKey()
+                        ? byValueAndTime.thenComparing(Point::series)
+                        : byValueAndTime;
         this.worstFirst = better.thenComparingLong(Point::place).reversed();
     }
 
@@ -66,11 +82,12 @@ final class ExtremesPartial implements PartialAggregate {
         List<String> tags =
                 call.per().stream().map(ColumnRef::name).map(run.series()::tag).toList();
         Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
+        SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
                 Object value = Values.of(column, row);
                 double number = ((Number) value).doubleValue();
-                take(here, new Point(value, number, run.times()[row], 0, null), run, row);
+                take(here, new Point(value, number, run.times()[row], series, 0, null), run, row);
             }
         }
     }
@@ -107,7 +124,14 @@ final class ExtremesPartial implements PartialAggregate {
     }
 
     private void insert(Queue<Point> here, Point point, Object[] others) {
-        Point taken = new Point(point.value(), point.number(), point.time(), places++, others);
+        Point taken =
+                new Point(
+                        point.value(),
+                        point.number(),
+                        point.time(),
+                        point.series(),
+                        places++,
+                        others);
         here.add(taken);
         valueBytes += taken.heapBytes();
         if (here.size() > count) {
@@ -128,7 +152,29 @@ final class ExtremesPartial implements PartialAggregate {
 
     @Override
     public void save(int slot, ByteWriter out) {
-        Map<List<String>, Queue<Point>> here = at(slot);
+        write(at(slot), out);
+    }
+
+    /** Without the tags that have no place in the result here: they have none among more either. */
+    @Override
+    public void send(int slot, ByteWriter out) {
+        Map<List<String>, Queue<Point>> best = new LinkedHashMap<>();
+        bestQueues(slot).forEach(queue -> best.put(queue.getKey(), queue.getValue()));
+        write(best, out);
+    }
+
+    /** Those that the result is taken from, by their best points, then by their tags. */
+    private Stream<Map.Entry<List<String>, Queue<Point>>> bestQueues(int slot) {
+        return at(slot).entrySet().stream()
+                .filter(queue -> !queue.getValue().isEmpty())
+                .sorted(
+                        Map.Entry.<List<String>, Queue<Point>>comparingByValue(
+                                        Comparator.comparing(Queue::element, byValueAndTime))
+                                .thenComparing(Map.Entry::getKey, BY_TAGS))
+                .limit((long) call.parameter());
+    }
+
+    private void write(Map<List<String>, Queue<Point>> here, ByteWriter out) {
         out.writeUnsigned(here.size());
         here.forEach(
                 (tags, points) -> {
@@ -139,6 +185,9 @@ final class ExtremesPartial implements PartialAggregate {
                                     point -> {
                                         Values.write(point.value(), out);
                                         out.writeLong(point.time());
+                                        if (point.series() != null) {
+                                            out.writeBlock(point.series().bytes());
+                                        }
                                         Values.write(point.beside(), out);
                                     });
                 });
@@ -146,6 +195,11 @@ final class ExtremesPartial implements PartialAggregate {
 
     @Override
     public void load(int slot, ByteReader in, Spill spill) {
+        receive(slot, in);
+    }
+
+    @Override
+    public void receive(int slot, ByteReader in) {
         Map<List<String>, Queue<Point>> here = at(slot);
         for (int left = in.readCount(in.remaining(), "queues"); left > 0; left--) {
             List<String> tags = call.per().stream().map(tag -> in.readText()).toList();
@@ -153,7 +207,9 @@ final class ExtremesPartial implements PartialAggregate {
             for (int more = in.readCount(in.remaining(), "points"); more > 0; more--) {
                 Object value = Values.read(in);
                 double number = ((Number) value).doubleValue();
-                Point point = new Point(value, number, in.readLong(), 0, null);
+                long time = in.readLong();
+                SeriesKey series = beside.breaksTiesByKey() ? in.readSeries() : null;
+                Point point = new Point(value, number, time, series, 0, null);
                 insert(points, point, (Object[]) Values.read(in));
             }
         }
@@ -178,10 +234,8 @@ final class ExtremesPartial implements PartialAggregate {
         if (slot >= picked.size()) {
             return List.of();
         }
-        return picked.get(slot).values().stream()
-                .flatMap(this::bestFirst)
-                .sorted(better)
-                .limit((long) call.parameter())
+        return bestQueues(slot)
+                .flatMap(queue -> bestFirst(queue.getValue()))
                 .map(point -> new Result(point.value(), point.time(), point.beside()))
                 .toList();
     }

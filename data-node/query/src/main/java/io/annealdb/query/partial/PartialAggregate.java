@@ -58,6 +58,16 @@ public interface PartialAggregate {
      */
     void load(int slot, ByteReader in, Spill spill);
 
+    /** Writes a slot for another node's {@link #receive}; not of calls that keep all values. */
+    default void send(int slot, ByteWriter out) {
+        throw new UnsupportedOperationException("this state stays on its node");
+    }
+
+    /** Fills a slot that is empty. */
+    default void receive(int slot, ByteReader in) {
+        throw new UnsupportedOperationException("this state stays on its node");
+    }
+
     /** Takes in what another state of the same call holds in one of its slots. */
     void merge(int slot, PartialAggregate other, int otherSlot);
 

@@ -26,6 +26,14 @@ public record PickedRow(List<ColumnRef> columns, int firstColumn, String missing
         return missingTag != null;
     }
 
+    /**
+     * Whether it shows which of two points of the same time and value is picked, and the keys of
+     * their series decide that: so the answer does not depend on how series are spread over shards.
+     */
+    boolean breaksTiesByKey() {
+        return !columns.isEmpty() && !ofSubquery();
+    }
+
     /** Whether the values are the same at all rows of a run. */
     boolean ofTags() {
         return columns.stream().noneMatch(ColumnRef::field);

@@ -48,6 +48,16 @@ public interface PortablePartial extends PartialAggregate {
     void read(int slot, ByteReader in);
 
     @Override
+    default void send(int slot, ByteWriter out) {
+        write(slot, out);
+    }
+
+    @Override
+    default void receive(int slot, ByteReader in) {
+        read(slot, in);
+    }
+
+    @Override
     default void save(int slot, ByteWriter out) {
         write(slot, out);
     }

@@ -3,6 +3,7 @@ package io.annealdb.query.partial;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
@@ -18,6 +19,7 @@ final class SelectorPartial implements PortablePartial {
     private final String function;
     private final boolean extreme;
     private final PointOrder order;
+    private final boolean ascending;
     private final FieldType type;
     private final PickedRow beside;
     private boolean[] any = new boolean[8];
@@ -25,12 +27,15 @@ final class SelectorPartial implements PortablePartial {
     private long[] bits = new long[8];
     private byte[][] texts; // of strings; null for other types
     private Object[][] others = new Object[8][];
-    private long valueBytes; // of texts and others
+    private SeriesKey[] series; // null unless keys break ties
+    private long valueBytes; // of texts, others and series
 
     SelectorPartial(String function, FieldType type, PickedRow beside, boolean ascending) {
         this.function = function;
         this.extreme = function.equals("min") || function.equals("max");
         this.order = PointOrder.of(function, type, !ascending && !beside.ofSubquery());
+        this.ascending = ascending;
+        this.series = beside.breaksTiesByKey() ? new SeriesKey[8] : null;
         this.type = type;
         this.beside = beside;
         this.texts = type == FieldType.STRING ? new byte[8][] : null;
@@ -49,8 +54,9 @@ final class SelectorPartial implements PortablePartial {
             if (column.has(row)) {
                 long value = column.bits()[row];
                 byte[] text = texts == null ? null : column.texts()[(int) value];
-                if (isBetter(slot, run.times()[row], value, text)) {
+                if (isBetter(slot, run.times()[row], value, text, run.series())) {
                     keep(slot, run.times()[row], value, text);
+                    keepSeries(slot, run.series());
                     picked = row;
                 }
             }
@@ -71,8 +77,9 @@ final class SelectorPartial implements PortablePartial {
             return;
         }
         int row = earliest(run.times(), values, best, from, to);
-        if (isBetter(slot, run.times()[row], values[row], null)) {
+        if (isBetter(slot, run.times()[row], values[row], null, run.series())) {
             keep(slot, run.times()[row], values[row], null);
+            keepSeries(slot, run.series());
             keepBeside(slot, beside.at(run, row));
         }
     }
@@ -136,14 +143,18 @@ final class SelectorPartial implements PortablePartial {
         return best;
     }
 
-    private boolean isBetter(int slot, long time, long value, byte[] text) {
-        return !any[slot]
-                || order.better(
-                        time,
-                        times[slot],
-                        text == null
-                                ? compare(value, bits[slot])
-                                : Arrays.compareUnsigned(text, texts[slot]));
+    private boolean isBetter(int slot, long time, long value, byte[] text, SeriesKey of) {
+        if (!any[slot]) {
+            return true;
+        }
+        int byValue =
+                text == null
+                        ? compare(value, bits[slot])
+                        : Arrays.compareUnsigned(text, texts[slot]);
+        if (series != null && byValue == 0 && time == times[slot] && !of.equals(series[slot])) {
+            return of.compareTo(series[slot]) < 0 == ascending;
+        }
+        return order.better(time, times[slot], byValue);
     }
 
     private int compare(long a, long b) {
@@ -169,6 +180,13 @@ final class SelectorPartial implements PortablePartial {
         texts[slot] = text;
     }
 
+    private void keepSeries(int slot, SeriesKey of) {
+        if (series != null) {
+            valueBytes += of.heapBytes() - (series[slot] == null ? 0 : series[slot].heapBytes());
+            series[slot] = of;
+        }
+    }
+
     private void keepBeside(int slot, Object[] values) {
         valueBytes += Values.heapBytes(values) - Values.heapBytes(others[slot]);
         others[slot] = values;
@@ -185,12 +203,14 @@ final class SelectorPartial implements PortablePartial {
         if (texts != null || type == FieldType.UNSIGNED) {
             return false;
         }
-        // When the extreme came is not known: so a run that may hold it is read.
-        return !ownTime || !extreme || any(slot) && !isBetter(slot, run, column);
+        // A summary has neither the time of an extreme nor the columns beside a point: a run that
+        // may hold the point is read.
+        boolean complete = beside.columns().isEmpty() && !(ownTime && extreme);
+        return complete || any(slot) && !isBetter(slot, run, column);
     }
 
     private boolean isBetter(int slot, SeriesSummary run, SeriesSummary.Column column) {
-        return isBetter(slot, time(run), value(column), null);
+        return isBetter(slot, time(run), value(column), null, run.series());
     }
 
     private long value(SeriesSummary.Column column) {
@@ -248,6 +268,9 @@ final class SelectorPartial implements PortablePartial {
         write(slot, out);
         if (any(slot)) {
             Values.write(others[slot], out);
+            if (series != null) {
+                out.writeBlock(series[slot].bytes());
+            }
         }
     }
 
@@ -256,6 +279,27 @@ final class SelectorPartial implements PortablePartial {
         read(slot, in);
         if (any[slot]) {
             keepBeside(slot, (Object[]) Values.read(in));
+            if (series != null) {
+                keepSeries(slot, in.readSeries());
+            }
+        }
+    }
+
+    @Override
+    public void send(int slot, ByteWriter out) {
+        if (beside.columns().isEmpty()) {
+            write(slot, out);
+        } else {
+            save(slot, out);
+        }
+    }
+
+    @Override
+    public void receive(int slot, ByteReader in) {
+        if (beside.columns().isEmpty()) {
+            read(slot, in);
+        } else {
+            load(slot, in, null);
         }
     }
 
@@ -267,7 +311,9 @@ final class SelectorPartial implements PortablePartial {
         }
         ensure(slot);
         byte[] text = texts == null ? null : theirs.texts[otherSlot];
-        if (isBetter(slot, theirs.times[otherSlot], theirs.bits[otherSlot], text)) {
+        SeriesKey of = series == null ? null : theirs.series[otherSlot];
+        if (isBetter(slot, theirs.times[otherSlot], theirs.bits[otherSlot], text, of)) {
+            keepSeries(slot, of);
             keep(slot, theirs.times[otherSlot], theirs.bits[otherSlot], text);
             keepBeside(slot, theirs.others[otherSlot]);
         }
@@ -314,6 +360,7 @@ final class SelectorPartial implements PortablePartial {
             bits = Arrays.copyOf(bits, larger);
             texts = texts == null ? null : Arrays.copyOf(texts, larger);
             others = Arrays.copyOf(others, larger);
+            series = series == null ? null : Arrays.copyOf(series, larger);
         }
     }
 

@@ -9,10 +9,9 @@ import io.annealdb.query.OpenScan;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
-import io.annealdb.query.ast.DataType;
-import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.Prefetch;
+import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
@@ -22,7 +21,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +40,7 @@ public final class MeasurementRead {
     private final CompiledSelect select;
     private final Budget budget;
     private List<ColumnReader.Wanted> wanted = List.of();
-    private final Map<Expr.VarRef, Integer> conditionPlaces = new LinkedHashMap<>();
+    private RowFilter rows = RowFilter.NONE;
     private ColumnReader reader;
     private boolean everyRow;
 
@@ -122,7 +120,7 @@ public final class MeasurementRead {
     public MeasurementRead from(List<SeriesSource> sources) {
         MeasurementRead other = new MeasurementRead(this, found.withSources(sources), names);
         other.wanted = wanted;
-        other.conditionPlaces.putAll(conditionPlaces);
+        other.rows = rows;
         other.reader = reader;
         other.everyRow = everyRow;
         other.picked = picked;
@@ -223,37 +221,16 @@ public final class MeasurementRead {
     private void want(List<ColumnReader.Wanted> columns) {
         List<ColumnReader.Wanted> all = new ArrayList<>(columns);
         if (!filter.exact()) {
-            placeCondition(select.condition(), all);
+            rows = RowFilter.of(select.condition(), fieldsOfStatement, found.mixedFields(), ranges);
+            all.addAll(rows.columns());
         }
         wanted = List.copyOf(columns);
         reader = new ColumnReader(all, found::mayGive);
     }
 
-    private void placeCondition(Expr expr, List<ColumnReader.Wanted> all) {
-        if (expr instanceof Expr.Paren paren) {
-            placeCondition(paren.inner(), all);
-        } else if (expr instanceof Expr.Binary binary) {
-            placeCondition(binary.left(), all);
-            placeCondition(binary.right(), all);
-        } else if (expr instanceof Expr.Call call) {
-            call.arguments().forEach(argument -> placeCondition(argument, all));
-        } else if (expr instanceof Expr.VarRef ref
-                && SeriesFilter.isFieldOf(ref, fieldsOfStatement.keySet())
-                && !conditionPlaces.containsKey(ref)) {
-            conditionPlaces.put(ref, all.size());
-            all.add(compared(ref));
-        }
-    }
-
-    /** A field whose type is left open is compared as it is stored, value by value. */
-    private ColumnReader.Wanted compared(Expr.VarRef ref) {
-        if (ref.cast() == null || ref.cast() == DataType.ANY_FIELD) {
-            return new ColumnReader.Wanted(
-                    ref.name(),
-                    fieldsOfStatement.get(ref.name()),
-                    found.mixedFields().contains(ref.name()));
-        }
-        return new ColumnReader.Wanted(ref.name(), FieldType.valueOf(ref.cast().name()));
+    /** Which rows count, once it is known which columns are wanted. */
+    public RowFilter rowFilter() {
+        return rows;
     }
 
     /** Whether the measurement has any of the columns wanted. */
@@ -318,7 +295,7 @@ public final class MeasurementRead {
                 scanned -> {
                     context.checkCancelled();
                     budget.points(scanned.size());
-                    SeriesColumns counted = counted(reader.read(scanned));
+                    SeriesColumns counted = rows.counted(reader.read(scanned), everyRow);
                     return counted.size() == 0 ? null : counted;
                 });
     }
@@ -347,48 +324,6 @@ public final class MeasurementRead {
                 limitable() ? rowsMax : Long.MAX_VALUE,
                 ranges,
                 ranking);
-    }
-
-    private SeriesColumns counted(SeriesColumns run) {
-        RowCondition condition =
-                filter.exact()
-                        ? null
-                        : RowCondition.of(
-                                select.condition(),
-                                run.series(),
-                                run.columns(),
-                                ref -> conditionPlaces.getOrDefault(ref, -1));
-        int rows = run.size();
-        if (condition == null && isFull(run)) {
-            return run;
-        }
-        int[] kept = new int[rows];
-        int count = 0;
-        for (int row = 0; row < rows; row++) {
-            if ((everyRow || hasWanted(run, row)) && (condition == null || condition.test(row))) {
-                kept[count++] = row;
-            }
-        }
-        return count == rows ? run : Runs.rows(run, kept, count);
-    }
-
-    /** Whether one of the columns wanted has a value in every row. */
-    private boolean isFull(SeriesColumns run) {
-        for (int column = 0; column < wanted.size(); column++) {
-            if (run.columns()[column].type() != null && run.columns()[column].present() == null) {
-                return true;
-            }
-        }
-        return everyRow;
-    }
-
-    private boolean hasWanted(SeriesColumns run, int row) {
-        for (int column = 0; column < wanted.size(); column++) {
-            if (run.columns()[column].has(row)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** What a statement may still read. */

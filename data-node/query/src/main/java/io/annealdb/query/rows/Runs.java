@@ -19,7 +19,7 @@ public final class Runs {
         if (count == run.size()) {
             return run;
         }
-        SeriesColumns rows = rows(run, IntStream.range(0, count).toArray(), count);
+        SeriesColumns rows = run.rows(IntStream.range(0, count).toArray(), count);
         Column[] columns = rows.columns();
         for (int c = 0; c < columns.length; c++) {
             Column column = columns[c];
@@ -67,34 +67,6 @@ public final class Runs {
             }
         }
         return own;
-    }
-
-    /** The rows at some places, in that order; tables of texts are shared. */
-    static SeriesColumns rows(SeriesColumns run, int[] places, int count) {
-        long[] times = new long[count];
-        for (int i = 0; i < count; i++) {
-            times[i] = run.times()[places[i]];
-        }
-        Column[] columns = new Column[run.columns().length];
-        for (int c = 0; c < columns.length; c++) {
-            columns[c] = rows(run.columns()[c], places, count);
-        }
-        return new SeriesColumns(run.series(), times, columns);
-    }
-
-    private static Column rows(Column column, int[] places, int count) {
-        if (column.type() == null) {
-            return column;
-        }
-        long[] bits = new long[count];
-        boolean[] present = column.present() == null ? null : new boolean[count];
-        for (int i = 0; i < count; i++) {
-            bits[i] = column.bits()[places[i]];
-            if (present != null) {
-                present[i] = column.present()[places[i]];
-            }
-        }
-        return new Column(column.type(), bits, present, column.texts());
     }
 
     /**

@@ -5,7 +5,7 @@
  * <pre>
  *   {@link FoundMeasurement}: where it is, and its fields
  *        ▼
- *   {@link MeasurementRead}: cast, {@link RowCondition}
+ *   {@link MeasurementRead}: cast, the condition
  *        ▼
  *   {@link RowFetch}: shards with few rows send them at once, one exchange a node
  *        ▼

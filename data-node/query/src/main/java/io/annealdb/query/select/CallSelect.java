@@ -129,7 +129,9 @@ final class CallSelect extends SelectRun {
         return new TimeParts(
                 whatIsAsked(),
                 held,
-                (what, holding) -> asked.of(reads.get(0).sources(), series, what, holding));
+                (what, holding) ->
+                        asked.of(
+                                reads.get(0).sources(), series, sent(what, reads.get(0)), holding));
     }
 
     /** What aggregates come to in a group. */
@@ -153,7 +155,10 @@ final class CallSelect extends SelectRun {
     /** Whether it may be read in parts of its time. */
     private boolean isCut(MeasurementRead read) {
         Aggregation what = whatIsAsked();
-        return read.hasAny() && isComputedThere(read, what) && TimeParts.canCut(what);
+        return read.hasAny()
+                && bound.columns().isEmpty()
+                && isComputedThere(read, what)
+                && TimeParts.canCut(what);
     }
 
     private boolean groupsAscend() {
@@ -179,7 +184,7 @@ final class CallSelect extends SelectRun {
 
     /** Leaves out the time of buckets that LIMIT will not show, if each call has a result. */
     private void narrow(MeasurementRead read) {
-        if (read.hasAny() && isComputedThere(read, whatIsAsked())) {
+        if (read.hasAny() && read.everyRowCounts() && sent(whatIsAsked(), read).isBasic()) {
             bound =
                     BucketLimit.narrowed(
                             bound,
@@ -201,7 +206,13 @@ final class CallSelect extends SelectRun {
 
     /** Whether shards can say what their rows come to, so that no row is looked at here. */
     private boolean isComputedThere(MeasurementRead read, Aggregation what) {
-        return read.everyRowCounts() && bound.columns().isEmpty() && what.portable();
+        Aggregation sent = sent(what, read);
+        boolean besideSubquery = bound.missingTag() != null;
+        return read.rereadable() && (besideSubquery ? sent.isBasic() : sent.canBeSent());
+    }
+
+    private Aggregation sent(Aggregation what, MeasurementRead read) {
+        return what.with(bound.columns(), read.rowFilter());
     }
 
     /** Whether a call works on values as they are stored, one after another. */
@@ -238,7 +249,7 @@ final class CallSelect extends SelectRun {
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());
-                asked.merge(sequence, new Question.Totals(series, what), out);
+                asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
             } else {
                 addRows(read, sequence, out);
             }

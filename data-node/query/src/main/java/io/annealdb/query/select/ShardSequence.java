@@ -74,7 +74,11 @@ record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
     }
 
     private static boolean arePickedBefore(
-            long begin, boolean last, List<Aggregate> calls, List<GroupKey> groups, GroupTotals picked) {
+            long begin,
+            boolean last,
+            List<Aggregate> calls,
+            List<GroupKey> groups,
+            GroupTotals picked) {
         for (GroupKey group : groups) {
             for (Aggregate call : calls) {
                 OptionalLong time = picked.pickedSoFar(group, call);

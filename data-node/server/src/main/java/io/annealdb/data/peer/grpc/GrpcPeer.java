@@ -309,6 +309,11 @@ final class GrpcPeer implements Peer {
         questions.keepConnected();
     }
 
+    /** Whether the peer knows the call, and cannot read what it asks for. */
+    static boolean isRejected(PeerException e) {
+        return Status.fromThrowable(e).getCode() == Status.Code.INVALID_ARGUMENT;
+    }
+
     static boolean isUnknownCall(PeerException e) {
         return Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
     }

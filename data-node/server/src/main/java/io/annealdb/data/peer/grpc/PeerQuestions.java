@@ -1,6 +1,7 @@
 package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.Peer.Answers;
 import io.annealdb.data.peer.Peer.Sent;
 import io.annealdb.data.peer.PeerException;
@@ -276,6 +277,14 @@ final class PeerQuestions {
                 RemoteScan.start(
                         node, peer.channel(), ReadMessages.encode(shard, question, asItIs))) {
             return ReadMessages.totals(node, question, parts.bytes(), holding);
+        } catch (PeerException e) {
+            if (question.what().isBasic() || !GrpcPeer.isRejected(e)) {
+                throw e;
+            }
+        }
+        // A peer of an earlier release: its rows are aggregated here.
+        try (ColumnStream rows = peer.scan(shard, question.scan(), asItIs)) {
+            return question.of(rows, holding);
         }
     }
 

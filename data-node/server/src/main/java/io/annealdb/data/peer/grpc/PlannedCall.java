@@ -12,6 +12,7 @@ import io.annealdb.query.exec.Question;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A planned question to one peer, as a message, and what is made of the reply. */
@@ -43,13 +44,17 @@ final class PlannedCall {
     }
 
     void take(PlannedReply reply, NodeId node, Peer.Answers<Question.PlannedTotals> answers) {
+        boolean understood = reply.getExtended() == request.hasExtendedTotals();
         for (ShardTotals each : reply.getShardsList()) {
             ShardId shard = new ShardId(each.getShardId());
             if (each.getFailure() == 0) {
                 answers.answered(
                         shard,
                         new Question.PlannedTotals(
-                                fields(each), PlannedMessages.decode(question, each)));
+                                fields(each),
+                                understood
+                                        ? PlannedMessages.decode(question, each)
+                                        : Optional.empty()));
             } else {
                 answers.refused(shard, Failures.peer(node, each.getFailure(), each.getWhy()));
             }

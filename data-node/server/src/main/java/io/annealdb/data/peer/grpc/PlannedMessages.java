@@ -2,11 +2,19 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardTotals;
+import io.annealdb.proto.TotalsRequest;
+import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.plan.CallSpec;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.plan.ReadTimes;
+import io.annealdb.query.plan.TimeBuckets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,18 +24,38 @@ final class PlannedMessages {
     /** Of an answer that goes in one message with others. */
     private static final int BYTES_MAX = 1 << 20;
 
+    /** What a peer of an earlier release reads in place of an aggregation that it would reject. */
+    private static final Question.Totals OF_NO_SERIES =
+            new Question.Totals(
+                    new SeriesPredicate.Not(new SeriesPredicate.Every()),
+                    new Aggregation(
+                            List.of(),
+                            List.of(
+                                    new CallSpec.Aggregate(
+                                            "count",
+                                            new ColumnRef("value", FieldType.FLOAT, false),
+                                            0,
+                                            List.of(),
+                                            0)),
+                            new ReadTimes(0, 0, TimeBuckets.NONE, true, 0)));
+
     private PlannedMessages() {}
 
     /** Without the shards. */
     static PlannedRequest.Builder encode(List<ShardId> shards, Question.Planned question) {
-        return PlannedRequest.newBuilder()
-                .setMeasurement(question.measurement())
-                .setTotals(ReadMessages.encode(shards.get(0), question.totals(), false));
+        PlannedRequest.Builder out =
+                PlannedRequest.newBuilder().setMeasurement(question.measurement());
+        TotalsRequest totals = ReadMessages.encode(shards.get(0), question.totals(), false);
+        return question.totals().what().isBasic()
+                ? out.setTotals(totals)
+                : out.setTotals(ReadMessages.encode(shards.get(0), OF_NO_SERIES, false))
+                        .setExtendedTotals(totals);
     }
 
     static Question.Planned decode(PlannedRequest request) {
-        return new Question.Planned(
-                request.getMeasurement(), ReadMessages.decode(request.getTotals()));
+        TotalsRequest totals =
+                request.hasExtendedTotals() ? request.getExtendedTotals() : request.getTotals();
+        return new Question.Planned(request.getMeasurement(), ReadMessages.decode(totals));
     }
 
     /** The answer of a shard, without its fields; its totals are given back. */

@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * The receiving end of {@link RunsOfShards}. The peer works ahead as far as the flow control of one
  * stream lets it; of that, two chunks at most are on this node's heap. A peer of an earlier release
- * does not know the call, and is asked shard by shard. For one thread.
+ * does not know the call, or what it asks for, and is asked shard by shard. For one thread.
  */
 final class RemoteBatch implements Peer.Batch {
     private final GrpcPeer peer;
@@ -101,7 +101,7 @@ final class RemoteBatch implements Peer.Batch {
             segment.hasNext();
             return Optional.of(segment);
         } catch (PeerException e) {
-            if (!GrpcPeer.isUnknownCall(e)) {
+            if (!GrpcPeer.isUnknownCall(e) && !GrpcPeer.isRejected(e)) {
                 throw e;
             }
             close();

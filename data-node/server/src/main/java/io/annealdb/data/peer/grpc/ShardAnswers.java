@@ -90,7 +90,8 @@ public final class ShardAnswers {
      */
     PlannedReply planned(PlannedRequest request, Runnable goesOn) {
         Question.Planned question = PlannedMessages.decode(request);
-        PlannedReply.Builder reply = PlannedReply.newBuilder();
+        PlannedReply.Builder reply =
+                PlannedReply.newBuilder().setExtended(request.hasExtendedTotals());
         for (int i = 0; i < request.getShardIdsCount(); i++) {
             goesOn.run();
             long known = i < request.getKnownFieldsCount() ? request.getKnownFields(i) : 0;

@@ -15,9 +15,13 @@ import io.annealdb.points.ShardId;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
+import io.annealdb.proto.PlannedReply;
+import io.annealdb.proto.PlannedRequest;
+import io.annealdb.proto.ShardTotals;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -146,6 +150,34 @@ class PlannedTotalsTest {
                     .containsEntry(1L, Optional.of(1))
                     .containsEntry(2L, Optional.empty())
                     .containsEntry(3L, PeerException.Kind.REFUSED);
+        }
+    }
+
+    @Test
+    void totalsOfAPeerThatIgnoresAnExtendedAggregationAreNotTaken() throws IOException {
+        Aggregation withTag = SUM.with(List.of(new ColumnRef("h", null, true)), RowFilter.NONE);
+        Question.Planned question =
+                new Question.Planned(
+                        "m", new Question.Totals(new SeriesPredicate.Every(), withTag));
+        DataNodeGrpc.DataNodeImplBase ignoring =
+                new DataNodeGrpc.DataNodeImplBase() {
+                    @Override
+                    public void plannedTotals(
+                            PlannedRequest request, StreamObserver<PlannedReply> out) {
+                        assertThat(ReadMessages.decode(request.getTotals()).what().isBasic())
+                                .isTrue();
+                        ShardTotals.Builder none =
+                                ShardTotals.newBuilder()
+                                        .setShardId(1)
+                                        .addAllFields(QuestionMessages.encode(FIELDS));
+                        out.onNext(PlannedReply.newBuilder().addShards(none).build());
+                        out.onCompleted();
+                    }
+                };
+        try (ServedCalls peer = new ServedCalls(scheduler -> ignoring)) {
+            Came came = new Came();
+            peer.peer().ask(SHARDS.subList(0, 1), question, came);
+            assertThat(came.byShard).isEqualTo(Map.of(1L, Optional.empty()));
         }
     }
 

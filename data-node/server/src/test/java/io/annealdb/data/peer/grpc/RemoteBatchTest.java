@@ -20,18 +20,26 @@ import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.ReadShardsRequest;
 import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
+import io.annealdb.proto.TotalsRequest;
+import io.annealdb.query.Holding;
+import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Operator;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;
 import io.annealdb.query.plan.Times;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
@@ -185,6 +193,35 @@ class RemoteBatchTest {
             for (ShardId shard : SHARDS) {
                 assertThat(read(batch, shard)).containsExactly("m,shard=" + shard.value() + " 7");
             }
+        }
+    }
+
+    @Test
+    void theRowsOfAPeerThatRejectsAnAggregationAreAggregatedHere() throws IOException {
+        Earlier rejecting =
+                new Earlier() {
+                    @Override
+                    public void readShards(
+                            ReadShardsRequest request, StreamObserver<ScanChunk> out) {
+                        out.onError(Status.INVALID_ARGUMENT.asRuntimeException());
+                    }
+
+                    @Override
+                    public void totals(TotalsRequest request, StreamObserver<ScanChunk> out) {
+                        out.onError(Status.INVALID_ARGUMENT.asRuntimeException());
+                    }
+                };
+        Expr condition =
+                new Expr.Binary(
+                        Operator.NEQ, new Expr.VarRef("shard"), new Expr.StringLiteral("2"));
+        RowFilter filter = RowFilter.of(condition, Map.of(), Set.of(), List.of());
+        Question.Totals question =
+                new Question.Totals(TOTALS.series(), TOTALS.what().with(List.of(), filter));
+        try (ServedCalls served = new ServedCalls(scheduler -> rejecting);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, question).orElseThrow()) {
+            assertThat(SHARDS)
+                    .map(shard -> batch.ask(shard, question, false, Holding.UNBOUNDED).isEmpty())
+                    .containsExactly(false, true, false);
         }
     }
 

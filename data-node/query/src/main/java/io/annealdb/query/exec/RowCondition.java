@@ -1,4 +1,4 @@
-package io.annealdb.query.rows;
+package io.annealdb.query.exec;
 
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;

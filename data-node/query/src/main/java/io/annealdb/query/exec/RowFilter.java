@@ -1,0 +1,129 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.points.FieldRange;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.ast.DataType;
+import io.annealdb.query.ast.Expr;
+import io.annealdb.query.plan.SeriesFilter;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Picks the rows of a scan that count: those that meet a condition and have a value in a column
+ * that is wanted. The columns that the condition reads stand after the wanted ones. It can be sent
+ * to the node that holds the rows.
+ *
+ * @param condition null where each row of the scanned series meets it
+ * @param fields the references to fields in it, each once
+ * @param columns how each of them is read
+ * @param ranges what the condition implies; a scan may leave out rows by them
+ */
+public record RowFilter(
+        Expr condition,
+        List<Expr.VarRef> fields,
+        List<ColumnReader.Wanted> columns,
+        List<FieldRange> ranges) {
+    public static final RowFilter NONE = new RowFilter(null, List.of(), List.of(), List.of());
+
+    public RowFilter {
+        fields = List.copyOf(fields);
+        columns = List.copyOf(columns);
+        ranges = List.copyOf(ranges);
+    }
+
+    /**
+     * @param types of the names that are fields
+     * @param mixed fields with several types: without a cast each value is compared as it is stored
+     */
+    public static RowFilter of(
+            Expr condition,
+            Map<String, FieldType> types,
+            Set<String> mixed,
+            List<FieldRange> ranges) {
+        Set<Expr.VarRef> fields = new LinkedHashSet<>();
+        addFields(condition, types.keySet(), fields);
+        List<ColumnReader.Wanted> columns = new ArrayList<>();
+        for (Expr.VarRef ref : fields) {
+            boolean cast = ref.cast() != null && ref.cast() != DataType.ANY_FIELD;
+            columns.add(
+                    new ColumnReader.Wanted(
+                            ref.name(),
+                            cast ? FieldType.valueOf(ref.cast().name()) : types.get(ref.name()),
+                            !cast && mixed.contains(ref.name())));
+        }
+        return new RowFilter(condition, List.copyOf(fields), columns, ranges);
+    }
+
+    private static void addFields(Expr expr, Set<String> names, Set<Expr.VarRef> fields) {
+        if (expr instanceof Expr.Paren paren) {
+            addFields(paren.inner(), names, fields);
+        } else if (expr instanceof Expr.Binary binary) {
+            addFields(binary.left(), names, fields);
+            addFields(binary.right(), names, fields);
+        } else if (expr instanceof Expr.Call call) {
+            call.arguments().forEach(argument -> addFields(argument, names, fields));
+        } else if (expr instanceof Expr.VarRef ref && SeriesFilter.isFieldOf(ref, names)) {
+            fields.add(ref);
+        }
+    }
+
+    public boolean hasCondition() {
+        return condition != null;
+    }
+
+    /** Whether another node can be given it. */
+    public boolean canBeSent() {
+        return condition == null || ConditionCodec.canEncode(condition);
+    }
+
+    /**
+     * @param withoutValues whether rows count that have no value in any of the wanted columns
+     */
+    public SeriesColumns counted(SeriesColumns run, boolean withoutValues) {
+        int wanted = run.columns().length - columns.size();
+        if (condition == null && (withoutValues || isFull(run, wanted))) {
+            return run;
+        }
+        RowCondition test =
+                condition == null
+                        ? null
+                        : RowCondition.of(
+                                condition, run.series(), run.columns(), ref -> place(ref, wanted));
+        int[] kept = new int[run.size()];
+        int count = 0;
+        for (int row = 0; row < kept.length; row++) {
+            if ((withoutValues || hasValue(run, wanted, row)) && (test == null || test.test(row))) {
+                kept[count++] = row;
+            }
+        }
+        return count == kept.length ? run : run.rows(kept, count);
+    }
+
+    private int place(Expr.VarRef ref, int wanted) {
+        int index = fields.indexOf(ref);
+        return index < 0 ? -1 : wanted + index;
+    }
+
+    /** Whether one of the first columns has a value in every row. */
+    private static boolean isFull(SeriesColumns run, int wanted) {
+        for (int column = 0; column < wanted; column++) {
+            if (run.columns()[column].type() != null && run.columns()[column].present() == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasValue(SeriesColumns run, int wanted, int row) {
+        for (int column = 0; column < wanted; column++) {
+            if (run.columns()[column].has(row)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

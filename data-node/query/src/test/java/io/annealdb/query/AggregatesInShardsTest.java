@@ -1,0 +1,73 @@
+package io.annealdb.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Shards aggregate their own rows, also with a condition on fields and with columns beside a
+ * selector. The answer is the one computed from the rows, however series are spread over shards.
+ */
+class AggregatesInShardsTest {
+    /** A limit on points has each row counted, so all rows come to the statement. */
+    private static final QueryLimits FROM_ROWS = new QueryLimits(Long.MAX_VALUE, 0, 0);
+
+    /** Few values and times, so that many points are equal in both. */
+    private static FakeCluster cluster(int shards) {
+        FakeCluster cluster = new FakeCluster(100, shards, 4).create("db");
+        for (int row = 0; row < 600; row++) {
+            int host = row % 20;
+            String tags = ",h=h" + host + (host % 5 == 0 ? "" : ",z=z" + host % 3);
+            String fields =
+                    "f=%d.5,s=\"s%d\",b=%b".formatted(row * 7 % 13, row % 7, row % 3 == 0)
+                            + (row % 11 == 0 ? "" : ",i=" + row * 31 % 3 + "i");
+            cluster.write("db", "m" + tags + " " + fields + " " + row / 20 * 10);
+        }
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT count(i), sum(f) FROM m WHERE f > 3 AND s != 's2' GROUP BY z",
+                "SELECT mean(i) FROM m WHERE (b = true OR h = 'h3') AND time < 250 GROUP BY time(70ns)",
+                "SELECT count(*) FROM m WHERE s =~ /s[12]/ OR abs(f::integer - 9) % 2 = 1",
+                "SELECT spread(f) FROM m WHERE i < 18446744073709551615 OR f > 1s OR h = z OR i = 1",
+                "SELECT max(i), h, s FROM m",
+                "SELECT min(i), * FROM m GROUP BY z ORDER BY time DESC",
+                "SELECT last(i), f, z, nowhere FROM m WHERE f < 9",
+                "SELECT first(b), h FROM m WHERE time >= 30 AND time < 300 GROUP BY time(50ns)",
+                "SELECT top(i, 7), h, f FROM m",
+                "SELECT bottom(i, h, 3), s FROM m WHERE f > 2 GROUP BY z",
+                "SELECT top(f, z, h, 5) FROM m ORDER BY time DESC",
+                "SELECT max(top) FROM (SELECT top(f, 2), i FROM m WHERE i > 0 GROUP BY h)"
+            })
+    void theAnswerIsThatOfTheRows(String statement) {
+        FakeCluster rows = cluster(1);
+        String expected = Answer.of(rows, statement, FROM_ROWS);
+        assertThat(expected).contains(" | ");
+        assertThat(rows.totals()).isZero();
+        for (int shards = 1; shards <= 3; shards++) {
+            FakeCluster cluster = cluster(shards);
+            assertThat(Answer.of(cluster, statement)).as("%d shards", shards).isEqualTo(expected);
+            assertThat(cluster.totals()).isPositive();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"top(f, 300)", "median(f)", "distinct(i)"})
+    void whatWouldBeLargeIsComputedFromTheRows(String call) {
+        FakeCluster cluster = cluster(2);
+        assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");
+        assertThat(cluster.totals()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 400})
+    void aConditionMayBeDeeperThanWhatIsSent(int terms) {
+        String statement = "SELECT count(f) FROM m WHERE i = 1" + " OR i = 7".repeat(terms);
+        assertThat(Answer.of(cluster(2), statement))
+                .isEqualTo(Answer.of(cluster(2), "SELECT count(f) FROM m WHERE i = 1"));
+    }
+}

@@ -22,12 +22,13 @@ import java.util.function.ToLongFunction;
  * older shard can beat; likewise {@code first()}. That takes groups that are known beforehand, one
  * a measurement: so no GROUP BY.
  *
+ * @param first how many sources are likely to be enough
  * @param ends whether neither a source nor one after it can change the result
  */
-record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
+record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSource> ends) {
     /** Each source is read, in this order. */
     static ShardSequence all(List<SeriesSource> sources) {
-        return new ShardSequence(sources, source -> false);
+        return new ShardSequence(sources, sources.size(), source -> false);
     }
 
     /** InfluxDB's order of shards: what floats add up to depends on it in the last digit. */
@@ -64,8 +65,17 @@ record ShardSequence(List<SeriesSource> sources, Predicate<SeriesSource> ends) {
                         .toList();
         List<Aggregate> calls =
                 what.calls().stream().filter(call -> call.argument().field()).toList();
+        // Two shard groups: the newest is made ahead of its time, and may be empty.
+        long firstGroup =
+                sources.stream()
+                        .takeWhile(
+                                each ->
+                                        begin.applyAsLong(each)
+                                                == begin.applyAsLong(sources.get(0)))
+                        .count();
         return new ShardSequence(
                 sources,
+                2 * (int) firstGroup,
                 source -> arePickedBefore(begin.applyAsLong(source), last, calls, groups, picked));
     }
 

@@ -1,6 +1,5 @@
 package io.annealdb.query.select;
 
-import com.google.common.collect.Lists;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.Holding;
 import io.annealdb.query.SeriesSource;
@@ -20,6 +19,9 @@ import java.util.Set;
 final class ShardTotals {
     /** So many shards are asked in one message; an {@link Allowance} bounds what a node sends. */
     private static final int LITTLE_AT_ONCE = 4_096;
+
+    /** From one batch of a search to the next. */
+    private static final int GROWTH = 8;
 
     private final OpenShards shards;
 
@@ -62,25 +64,58 @@ final class ShardTotals {
     void merge(ShardSequence sequence, Question.Totals question, GroupTotals out) {
         List<ShardSource> stored =
                 sequence.sources().stream().map(ShardSource.class::cast).toList();
-        for (List<ShardSource> several : Lists.partition(stored, LITTLE_AT_ONCE)) {
-            Map<ShardSource, GroupTotals> totals = new HashMap<>();
-            if (!planned.isEmpty()
-                    || several.size() > 1 && several.stream().anyMatch(shards::isElsewhere)) {
-                askForLittle(several, question, totals);
-            }
-            List<ShardSource> large =
-                    several.stream().filter(shard -> !totals.containsKey(shard)).toList();
-            Prefetch prefetch = shards.prefetch(large, question);
-            try (prefetch) {
-                for (ShardSource shard : several) {
-                    GroupTotals known = totals.remove(shard);
-                    if (known != null) {
-                        out.merge(known);
-                    } else if (!sequence.endsBefore(shard)) {
-                        out.merge(shards.ask(shard, question));
-                    }
+        int done = 0;
+        int batch = Math.min(sequence.first(), LITTLE_AT_ONCE);
+        while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
+            int end = Math.min(stored.size(), done + batch);
+            merge(stored.subList(done, end), sequence, question, out);
+            done = end;
+            batch = Math.min(GROWTH * batch, LITTLE_AT_ONCE);
+        }
+        requireAsPlanned(stored.subList(done, stored.size()));
+    }
+
+    private void merge(
+            List<ShardSource> several,
+            ShardSequence sequence,
+            Question.Totals question,
+            GroupTotals out) {
+        Map<ShardSource, GroupTotals> totals = new HashMap<>();
+        if (!planned.isEmpty()
+                || several.size() > 1 && several.stream().anyMatch(shards::isElsewhere)) {
+            askForLittle(several, question, totals);
+        }
+        List<ShardSource> large =
+                several.stream().filter(shard -> !totals.containsKey(shard)).toList();
+        Prefetch prefetch = shards.prefetch(large, question);
+        try (prefetch) {
+            for (ShardSource shard : several) {
+                GroupTotals known = totals.remove(shard);
+                if (known != null) {
+                    out.merge(known);
+                } else if (!sequence.endsBefore(shard)) {
+                    out.merge(shards.ask(shard, question));
                 }
             }
+        }
+    }
+
+    /** Shards that were not read may have got a field that the answer would have shown. */
+    private void requireAsPlanned(List<ShardSource> unread) {
+        if (planned.isEmpty()) {
+            return;
+        }
+        Set<ShardSource> changed = new HashSet<>();
+        shards.ask(
+                unread,
+                new Question.Fields(planned),
+                (shard, fields) -> {
+                    if (!shards.isAsPlanned(shard, fields)) {
+                        changed.add(shard);
+                    }
+                });
+        if (!changed.isEmpty()) {
+            throw new OutdatedPlanException();
         }
     }
 

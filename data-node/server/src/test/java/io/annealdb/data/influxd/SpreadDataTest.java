@@ -103,6 +103,20 @@ class SpreadDataTest {
         }
     }
 
+    @Test
+    void lastShowsAFieldThatAnOldShardHasGotSinceItWasAskedBefore() throws Exception {
+        try (RealCluster two = new RealCluster(dir, 1)) {
+            InfluxApi api = api(two.start(1, 2), 1);
+            api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
+            String write = "consistency=all&precision=h&db=db";
+            assertThat(api.write(write, "m v=0 0\nm v=1 1\nm v=2 2\nm v=3 3")).isEqualTo("204 ");
+            String values = "/results/0/series/0/values/0";
+            assertThat(api.query("db", "SELECT last(*) FROM m").at(values)).hasSize(2);
+            assertThat(api.write(write, "m w=7 0")).isEqualTo("204 ");
+            assertThat(api.query("db", "SELECT last(*) FROM m").at(values)).hasToString("[0,3,7]");
+        }
+    }
+
     /** Four hours, in each more pods than a short read takes; a value is the number of its pod. */
     private static String podsThatComeAndGo() {
         StringBuilder lines = new StringBuilder();

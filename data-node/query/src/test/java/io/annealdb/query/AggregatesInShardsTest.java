@@ -2,6 +2,7 @@ package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,6 +62,21 @@ class AggregatesInShardsTest {
         FakeCluster cluster = cluster(2);
         assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");
         assertThat(cluster.totals()).isZero();
+    }
+
+    @Test
+    void topByATagHoldsOnlyTheValuesThatMayBeShown() {
+        FakeCluster cluster = new FakeCluster(100, 2, 4).create("db");
+        for (int pod = 0; pod < 3_000; pod++) {
+            cluster.write("db", "m,pod=p" + pod + " v=" + pod * 7 % 3_000 + "i 1");
+        }
+        cluster.write("db", "m,pod=p1 v=5000i 200", "m,pod=p2 v=2998i 200");
+        QueryMemory small = new QueryMemory(200_000, 100_000);
+        QueryContext context =
+                new QueryContext(
+                        "db", null, 0, QueryLimits.NONE, () -> false, small.enter(), note -> {});
+        assertThat(Answer.of(cluster, "SELECT top(v, pod, 3) FROM m", context))
+                .isEqualTo("m | time top pod | 1 2999 p857 | 1 2998 p1714 | 200 5000 p1");
     }
 
     @ParameterizedTest

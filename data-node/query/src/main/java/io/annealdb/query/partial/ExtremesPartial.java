@@ -12,7 +12,6 @@ import io.annealdb.query.plan.ColumnRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -47,6 +46,10 @@ final class ExtremesPartial implements PartialAggregate {
     private static final Comparator<Iterable<String>> BY_TAGS =
             Comparators.lexicographical(Comparator.<String>naturalOrder());
 
+    /** Combinations of tags beyond those of the result that are not worth a pruning. */
+    private static final int SPARE_QUEUES = 32;
+
+    private final boolean top;
     private final int count;
     private final Aggregate call;
     private final PickedRow beside;
@@ -54,11 +57,16 @@ final class ExtremesPartial implements PartialAggregate {
     private final Comparator<Point> better;
     private final Comparator<Point> worstFirst;
     private final List<Map<List<String>, Queue<Point>>> picked = new ArrayList<>();
+
+    /** Of slots that were pruned: the last point of the result at that time. */
+    private final Map<Integer, Point> floors = new HashMap<>();
+
     private long places;
     private long valueBytes;
 
     ExtremesPartial(Aggregate call, PickedRow beside) {
         this.call = call;
+        this.top = call.function().equals("top");
         this.count = call.per().isEmpty() ? (int) call.parameter() : 1;
         this.beside = beside;
         Comparator<Point> byValue =
@@ -66,9 +74,7 @@ final class ExtremesPartial implements PartialAggregate {
                         a.value() instanceof Long x && b.value() instanceof Long y
                                 ? Long.compare(x, y)
                                 : Double.compare(a.number(), b.number());
-        this.byValueAndTime =
-                (call.function().equals("top") ? byValue.reversed() : byValue)
-                        .thenComparingLong(Point::time);
+        this.byValueAndTime = (top ? byValue.reversed() : byValue).thenComparingLong(Point::time);
         this.better =
                 beside.breaksTiesByKey()
                         ? byValueAndTime.thenComparing(Point::series)
@@ -79,17 +85,66 @@ final class ExtremesPartial implements PartialAggregate {
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         Column column = run.columns()[columnIndex];
+        Point floor = floors.get(slot);
+        if (floor != null && !anyMayBeat(column, from, to, floor)) {
+            return;
+        }
         List<String> tags =
                 call.per().stream().map(ColumnRef::name).map(run.series()::tag).toList();
         Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
         SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
         for (int row = from; row < to; row++) {
-            if (column.has(row)) {
+            if (column.has(row) && (here.size() < count || mayBeat(column, row, here.element()))) {
                 Object value = Values.of(column, row);
                 double number = ((Number) value).doubleValue();
                 take(here, new Point(value, number, run.times()[row], series, 0, null), run, row);
             }
         }
+        prune(slot);
+    }
+
+    private boolean anyMayBeat(Column column, int from, int to, Point worst) {
+        for (int row = from; row < to; row++) {
+            if (column.has(row) && mayBeat(column, row, worst)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** False for most rows, which so cost no object. */
+    private boolean mayBeat(Column column, int row, Point worst) {
+        long bits = column.bits()[row];
+        int order =
+                worst.value() instanceof Long whole
+                        ? Long.compare(bits, whole)
+                        : Double.compare(Double.longBitsToDouble(bits), worst.number());
+        return top ? order >= 0 : order <= 0;
+    }
+
+    /**
+     * Forgets combinations of tags that have no place in the result. The others only get better, so
+     * one of these comes back with a better point or not at all.
+     */
+    private void prune(int slot) {
+        Map<List<String>, Queue<Point>> all = at(slot);
+        if (all.size() > 2 * call.parameter() + SPARE_QUEUES) {
+            Map<List<String>, Queue<Point>> best = best(slot);
+            picked.set(slot, best);
+            valueBytes -= heapBytes(all) - heapBytes(best);
+            if (best.size() == call.parameter()) {
+                floors.put(
+                        slot, best.values().stream().map(Queue::element).max(better).orElseThrow());
+            }
+        }
+    }
+
+    private static long heapBytes(Map<List<String>, Queue<Point>> queues) {
+        return (long) QUEUE_BYTES * queues.size() + pointBytes(queues);
+    }
+
+    private static long pointBytes(Map<List<String>, Queue<Point>> queues) {
+        return queues.values().stream().flatMap(Queue::stream).mapToLong(Point::heapBytes).sum();
     }
 
     private Queue<Point> none(List<String> tags) {
@@ -109,12 +164,7 @@ final class ExtremesPartial implements PartialAggregate {
 
     @Override
     public long pickedBytes(int slot) {
-        return slot >= picked.size()
-                ? 0
-                : picked.get(slot).values().stream()
-                        .flatMap(Queue::stream)
-                        .mapToLong(Point::heapBytes)
-                        .sum();
+        return slot >= picked.size() ? 0 : pointBytes(picked.get(slot));
     }
 
     private void take(Queue<Point> here, Point point, SeriesColumns run, int row) {
@@ -155,12 +205,15 @@ final class ExtremesPartial implements PartialAggregate {
         write(at(slot), out);
     }
 
-    /** Without the tags that have no place in the result here: they have none among more either. */
     @Override
     public void send(int slot, ByteWriter out) {
-        Map<List<String>, Queue<Point>> best = new LinkedHashMap<>();
+        write(best(slot), out);
+    }
+
+    private Map<List<String>, Queue<Point>> best(int slot) {
+        Map<List<String>, Queue<Point>> best = new HashMap<>();
         bestQueues(slot).forEach(queue -> best.put(queue.getKey(), queue.getValue()));
-        write(best, out);
+        return best;
     }
 
     /** Those that the result is taken from, by their best points, then by their tags. */
@@ -226,6 +279,7 @@ final class ExtremesPartial implements PartialAggregate {
                                 bestFirst(points)
                                         .forEach(point -> insert(here, point, point.beside()));
                             });
+            prune(slot);
         }
     }
 

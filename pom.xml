@@ -71,7 +71,7 @@
     <chronicle.flags>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED</chronicle.flags>
     <!-- What Java 24 and newer want besides: see the profile java-24. -->
     <jdk.flags/>
-    <excluded.tags>campaign | bench</excluded.tags>
+    <excluded.tags>long | campaign | bench</excluded.tags>
     <!-- JVMs that share the classes of integration tests: where these mostly wait, two are twice as fast. -->
     <it.forks>1</it.forks>
     <!-- Most of these JVMs end before the second compiler has paid for itself. -->
@@ -281,6 +281,14 @@
       <activation><jdk>[24,)</jdk></activation>
       <properties>
         <jdk.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdk.flags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the tests that take about a minute each, most of them real processes under faults. .ci/run runs them. -->
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excluded.tags>campaign | bench</excluded.tags>
       </properties>
     </profile>
     <profile>

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** History comes in from an InfluxDB, is backed up, dropped, restored, and taken out again. */
+@Tag("long")
 class HistoryMovesIT {
     private static final Path INFLUXDB =
             Path.of("../data-node/transfer/src/test/resources/influxdb-1.6.7/folder.tar.gz");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes die by kill -9 and come back; hints are on, background repair is off. */
+@Tag("long")
 class NodesKilledIT {
     private static final int WEEK = 7 * 24 * 3600;
 

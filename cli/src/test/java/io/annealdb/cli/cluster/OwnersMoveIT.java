@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shard moves while it is written to, leaves a drained node, and loses a node for good. */
+@Tag("long")
 class OwnersMoveIT {
     private static final long FIRST_TIME = 1_700_000_000_000_000_000L;
 

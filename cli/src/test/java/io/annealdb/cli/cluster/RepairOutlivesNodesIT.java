@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.annealdb.cli.command.CommandLineRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who takes part in a repair is killed while it runs. */
+@Tag("long")
 class RepairOutlivesNodesIT {
     private static final int LACKING = 16_000;
     private static final String SLOW = "16KB/s";

@@ -12,10 +12,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks rot and go back in time; what heals them is background repair alone. */
+@Tag("long")
 class SelfHealingIT {
     @TempDir private static Path dir;
     @AutoClose private static DevCluster cluster;

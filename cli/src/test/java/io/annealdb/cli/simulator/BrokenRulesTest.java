@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The simulator is worth something only if it notices when a rule does not hold: each rule that can
  * be switched off at a seam is, and some seed below 500 must notice.
  */
+@Tag("long")
 class BrokenRulesTest {
     private static final int SEEDS = 500;
 

@@ -67,6 +67,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void aCompactionMayBeCutShortAnywhere() throws IOException {
         crashInEachStep(
                 fixture -> {
@@ -98,6 +99,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void aPurgeMayBeCutShortAnywhere() throws IOException {
         crashInEachStep(
                 CrashTest::someSettled,

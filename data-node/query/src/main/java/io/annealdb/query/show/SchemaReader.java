@@ -1,5 +1,6 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
@@ -121,7 +122,13 @@ final class SchemaReader implements AutoCloseable {
                 return;
             }
             SortedSet<String> before = all;
-            all = ImmutableSortedSet.<String>naturalOrder().addAll(all).addAll(some).build();
+            // Two sorted runs: sorting them is one merge.
+            all =
+                    ImmutableSortedSet.copyOf(
+                            ImmutableList.<String>builderWithExpectedSize(all.size() + some.size())
+                                    .addAll(all)
+                                    .addAll(some)
+                                    .build());
             hold(heapBytes(all) - heapBytes(before));
         }
     }

@@ -33,6 +33,7 @@ import java.util.function.Function;
 /** Reads of this node's own copies; a copy that may lack points refuses, unless told not to. */
 public final class LocalReads implements ShardReads {
     private final ScanAhead.Room ahead = new ScanAhead.Room(Runtime.getRuntime().maxMemory() / 16);
+    private final ShardPlaces places = new ShardPlaces();
     private final Scheduler helpers;
     private final int cores;
     private final NodeId self;
@@ -140,7 +141,7 @@ public final class LocalReads implements ShardReads {
 
     private <T> T read(ShardId id, boolean asItIs, Opened<T> opened) {
         ClusterImage image = cluster.image();
-        Optional<ShardPlace> place = image.shard(id);
+        Optional<ShardPlace> place = places.of(image, id);
         Optional<Owner> owner = place.flatMap(known -> known.shard().owner(self));
         if (!asItIs && owner.isPresent() && owner.get().state() == OwnerState.LEAVING) {
             image = confirmed(id);

@@ -1,5 +1,5 @@
 /**
- * Collections that are succeeded, not changed, and share with their successors what is the same:
- * {@link KeyedList}.
+ * Collections that any thread reads without a lock: {@link KeyedList}, which is succeeded instead
+ * of changed, and {@link AppendOnlyTable}.
  */
 package io.annealdb.points.keyed;

@@ -1,42 +1,38 @@
 package io.annealdb.points.line;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.keyed.AppendOnlyTable;
 import java.util.Arrays;
 
 /**
  * Series by the bytes of their keys as clients write them. Each entry remembers which one followed
  * it last: the guess is right for most lines, and saves looking for the end of the key.
  *
- * <p>Lookups take no lock. Entries are immutable but for that guess, and a reader that sees a table
- * half filled, or an old one, misses an entry that {@link #add} then finds.
+ * <p>Lookups take no lock. Entries are immutable but for that guess.
  */
 final class KeyMemory {
-    /** Of an entry, its key and its place in the table, without the key's bytes. */
-    private static final int ENTRY_BYTES = 96;
+    /** Of an entry, its key and its places in the tables, without the key's bytes. */
+    private static final int ENTRY_BYTES = 72 + 2 * AppendOnlyTable.ELEMENT_BYTES;
 
     private final long seed;
-    private Entry[] slots = new Entry[256];
+    private final AppendOnlyTable<Entry> byText = new AppendOnlyTable<>();
 
     /** The first entry of each series, so that each way to write it gets its number. */
-    private Entry[] byKey = new Entry[256];
+    private final AppendOnlyTable<Entry> byKey = new AppendOnlyTable<>();
 
-    private int entries;
-    private int seriesCount;
     private volatile long bytes;
 
     /** One way to write the key of a series. */
     static final class Entry {
         private final byte[] text;
-        private final int hash;
         private final SeriesKey key;
         private final int number;
 
         /** The one that followed last; any thread may write it, the bytes of a line decide. */
         private Entry follower;
 
-        private Entry(byte[] text, int hash, SeriesKey key, int number) {
+        private Entry(byte[] text, SeriesKey key, int number) {
             this.text = text;
-            this.hash = hash;
             this.key = key;
             this.number = number;
         }
@@ -60,7 +56,11 @@ final class KeyMemory {
             }
         }
 
-        /** Where the key would end if it stood there, with a space behind; -1 if it does not. */
+        private boolean isWritten(byte[] body, int from, int to) {
+            return Arrays.equals(body, from, to, text, 0, text.length);
+        }
+
+        /** Where the key would end if it stood there, with a space after it; -1 if it does not. */
         int end(byte[] body, int at, int length) {
             int end = at + text.length;
             return end < length
@@ -85,16 +85,10 @@ final class KeyMemory {
     }
 
     private Entry find(byte[] body, int from, int to, int hash) {
-        Entry[] table = slots;
-        int slot = hash & table.length - 1;
-        for (Entry entry = table[slot]; entry != null; entry = table[slot]) {
-            if (entry.hash == hash
-                    && Arrays.equals(body, from, to, entry.text, 0, entry.text.length)) {
-                return entry;
-            }
-            slot = slot + 1 & table.length - 1;
-        }
-        return null;
+        Entry first = byText.first(hash);
+        return first == null || first.isWritten(body, from, to)
+                ? first
+                : byText.find(hash, other -> other.isWritten(body, from, to));
     }
 
     /** Enters a key, unless another thread has meanwhile. */
@@ -109,54 +103,24 @@ final class KeyMemory {
             text = Arrays.copyOfRange(body, from, to);
             bytes += text.length;
         }
-        Entry sameSeries = byKey[slotOf(key, byKey)];
+        Entry sameSeries = firstOf(key);
         Entry added =
                 sameSeries == null
-                        ? new Entry(text, hash, key, seriesCount++)
-                        : new Entry(text, hash, sameSeries.key, sameSeries.number);
-        if (2 * ++entries > slots.length) {
-            grow();
-        }
-        place(added, slots);
+                        ? new Entry(text, key, byKey.size())
+                        : new Entry(text, sameSeries.key, sameSeries.number);
         if (sameSeries == null) {
-            byKey[slotOf(key, byKey)] = added;
+            byKey.add(key.hashCode(), added);
         }
+        byText.add(hash, added);
         bytes += ENTRY_BYTES + key.bytes().length;
         return added;
     }
 
-    private void grow() {
-        Entry[] larger = new Entry[2 * slots.length];
-        for (Entry entry : slots) {
-            if (entry != null) {
-                place(entry, larger);
-            }
-        }
-        Entry[] largerByKey = new Entry[2 * byKey.length];
-        for (Entry entry : byKey) {
-            if (entry != null) {
-                largerByKey[slotOf(entry.key, largerByKey)] = entry;
-            }
-        }
-        slots = larger;
-        byKey = largerByKey;
-    }
-
-    private static void place(Entry entry, Entry[] table) {
-        int slot = entry.hash & table.length - 1;
-        while (table[slot] != null) {
-            slot = slot + 1 & table.length - 1;
-        }
-        table[slot] = entry;
-    }
-
-    /** Where the series stands, or would. */
-    private static int slotOf(SeriesKey key, Entry[] table) {
-        int slot = key.hashCode() & table.length - 1;
-        while (table[slot] != null && !table[slot].key.equals(key)) {
-            slot = slot + 1 & table.length - 1;
-        }
-        return slot;
+    private Entry firstOf(SeriesKey key) {
+        Entry first = byKey.first(key.hashCode());
+        return first == null || first.key.equals(key)
+                ? first
+                : byKey.find(key.hashCode(), other -> other.key.equals(key));
     }
 
     private int hash(byte[] text, int from, int to) {

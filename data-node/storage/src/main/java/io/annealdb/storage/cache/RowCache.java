@@ -6,6 +6,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.merge.StampTable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +14,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -40,7 +40,7 @@ public final class RowCache {
 
     private static final int TEXT_BYTES = 24;
 
-    private final Map<SeriesKey, CachedSeries> series = new ConcurrentHashMap<>();
+    private final AppendOnlyTable<CachedSeries> series = new AppendOnlyTable<>();
 
     /** Of the series when somebody asked last; none ever leaves. */
     private volatile RoaringBitmap ids = new RoaringBitmap();
@@ -96,7 +96,7 @@ public final class RowCache {
     public CachedSeries[] held(Rows batch) {
         CachedSeries[] seriesOf = new CachedSeries[batch.seriesCount()];
         for (int number = 0; number < seriesOf.length; number++) {
-            seriesOf[number] = series.get(batch.seriesAt(number));
+            seriesOf[number] = held(batch.seriesAt(number));
         }
         return seriesOf;
     }
@@ -159,10 +159,10 @@ public final class RowCache {
     }
 
     private CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
-        CachedSeries known = series.get(key);
+        CachedSeries known = held(key);
         if (known == null) {
             known = new CachedSeries(key, idOf.applyAsInt(key));
-            series.put(key, known);
+            series.add(key.hashCode(), known);
             highestId = Math.max(highestId, known.id());
             newSeries += known.id() > highestIdBefore ? 1 : 0;
         }
@@ -247,7 +247,7 @@ public final class RowCache {
 
     /** Every series of which there may be a row; those that come meanwhile may be left out. */
     public void forEachSeries(Consumer<CachedSeries> visitor) {
-        series.values().forEach(visitor);
+        series.forEach(visitor);
     }
 
     /** The numbers of its series; shared, not to be changed. */
@@ -265,14 +265,18 @@ public final class RowCache {
 
     /** As {@link #forEachSeries}, in the order of their keys. */
     public CachedSeries[] seriesByKey() {
-        CachedSeries[] sorted = series.values().toArray(CachedSeries[]::new);
+        CachedSeries[] sorted = new CachedSeries[series.size()];
+        Arrays.setAll(sorted, series::get);
         KeySort.sort(sorted, each -> each.key().bytes());
         return sorted;
     }
 
     /** What the cache holds of a series; null if nothing. */
     public CachedSeries held(SeriesKey key) {
-        return series.get(key);
+        CachedSeries first = series.first(key.hashCode());
+        return first == null || first.key().equals(key)
+                ? first
+                : series.find(key.hashCode(), other -> other.key().equals(key));
     }
 
     /**

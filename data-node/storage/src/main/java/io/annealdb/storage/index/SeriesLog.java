@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.LogFormat;
@@ -19,7 +20,10 @@ import java.util.function.Consumer;
  */
 final class SeriesLog implements Closeable {
     /** So many pack to a quarter. */
-    private static final int PACK_KEYS = 16;
+    private static final int PACK_KEYS_MIN = 16;
+
+    /** Packs grow with the log: each costs the start of a compressor and a system call. */
+    private static final int PACK_KEYS_MAX = 256;
 
     private final Directory directory;
     private final String path;
@@ -28,7 +32,7 @@ final class SeriesLog implements Closeable {
     /** How many keys the records hold. */
     private int packed;
 
-    private final List<SeriesKey> newest = new ArrayList<>(PACK_KEYS);
+    private final List<SeriesKey> newest = new ArrayList<>(PACK_KEYS_MIN);
 
     private SeriesLog(Directory directory, String path, RecordFile file, int packed) {
         this.directory = directory;
@@ -73,7 +77,7 @@ final class SeriesLog implements Closeable {
      * @throws IOException if the disk refuses those before it; then the key is not noted
      */
     void append(SeriesKey key) throws IOException {
-        if (newest.size() == PACK_KEYS) {
+        if (newest.size() >= Ints.constrainToRange(packed / 16, PACK_KEYS_MIN, PACK_KEYS_MAX)) {
             writeNewest();
         }
         newest.add(key);
@@ -99,7 +103,7 @@ final class SeriesLog implements Closeable {
         return file.size();
     }
 
-    /** Writes what is in memory alone, and forces all. */
+    /** Writes what is in memory alone, and fsyncs all. */
     @Override
     public void close() throws IOException {
         try {

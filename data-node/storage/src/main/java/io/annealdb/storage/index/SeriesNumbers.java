@@ -120,7 +120,7 @@ final class SeriesNumbers {
             number = map.get(key);
         }
         if (number < 0 || !holds(number)) {
-            number = findInFiles(key);
+            number = SeriesFile.find(key, files);
             if (number >= 0) {
                 remember(key, number);
             }
@@ -129,16 +129,6 @@ final class SeriesNumbers {
             table.put(key.bytes(), number);
         }
         return number;
-    }
-
-    private int findInFiles(SeriesKey key) {
-        for (SeriesFile file : files) {
-            int number = file.find(key);
-            if (number >= 0) {
-                return number;
-            }
-        }
-        return -1;
     }
 
     private void remember(SeriesKey key, int number) {

@@ -49,7 +49,7 @@ final class KeyFilter {
     }
 
     /** Part of the format: a filter answers only for hashes like those that it was made of. */
-    private static long hash(byte[] key, int length) {
+    static long hash(byte[] key, int length) {
         long hash = length;
         int at = 0;
         for (; at + Long.BYTES <= length; at += Long.BYTES) {
@@ -71,16 +71,18 @@ final class KeyFilter {
         }
     }
 
-    boolean mayHold(byte[] key, int length) {
-        long hash = hash(key, length);
+    /**
+     * 1 if the file may have the key, else 0. It has no branch, so that a processor waits for the
+     * memory of several filters at once.
+     */
+    long mayHold(long hash) {
         int stretch = stretch(hash);
+        long all = 1;
         for (int i = 0; i < BITS_SET; i++) {
             int bit = bit(hash, i);
-            if ((words[stretch + (bit >>> 6)] & 1L << bit) == 0) {
-                return false;
-            }
+            all &= words[stretch + (bit >>> 6)] >>> bit;
         }
-        return true;
+        return all;
     }
 
     private int stretch(long hash) {

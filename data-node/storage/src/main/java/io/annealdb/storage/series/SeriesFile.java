@@ -108,9 +108,30 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     @Override
     public int find(SeriesKey key) {
         byte[] wanted = key.bytes();
-        if (!filter().mayHold(wanted, wanted.length)) {
-            return -1;
+        return filter().mayHold(KeyFilter.hash(wanted, wanted.length)) == 0 ? -1 : search(wanted);
+    }
+
+    /** The number of a key in the first of some files that has it; -1 if none has. */
+    public static int find(SeriesKey key, List<SeriesFile> files) {
+        byte[] wanted = key.bytes();
+        long hash = KeyFilter.hash(wanted, wanted.length);
+        for (int first = 0; first < files.size(); first += Long.SIZE) {
+            long candidates = 0;
+            for (int i = 0; i < Math.min(Long.SIZE, files.size() - first); i++) {
+                candidates |= files.get(first + i).filter().mayHold(hash) << i;
+            }
+            for (; candidates != 0; candidates &= candidates - 1) {
+                int number =
+                        files.get(first + Long.numberOfTrailingZeros(candidates)).search(wanted);
+                if (number >= 0) {
+                    return number;
+                }
+            }
         }
+        return -1;
+    }
+
+    private int search(byte[] wanted) {
         TableCursor cursor = keys.cursor();
         boolean found = cursor.seek(wanted, wanted.length) && cursor.isAt(wanted, wanted.length);
         return found ? cursor.number() : -1;

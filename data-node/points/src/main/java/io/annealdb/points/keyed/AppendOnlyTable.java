@@ -1,0 +1,118 @@
+package io.annealdb.points.keyed;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * A hash table that never loses an element, and keeps them in the order of their arrival. One
+ * thread at a time adds; any thread reads without a lock.
+ *
+ * <p>It is for tables of a million short-lived elements. Slots hold a hash and an index, not a
+ * reference: so a search and growing touch no other element, and the collector finds all new
+ * references side by side, where those in a table of references would lie all over it.
+ */
+public final class AppendOnlyTable<E> {
+    /** Heap for each element, without the element: a reference, and two slots on average. */
+    public static final int ELEMENT_BYTES = 24;
+
+    private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(long[].class);
+    private static final long FREE = 0;
+
+    /** The hash in the high half, the element's index + 1 in the low one. */
+    private volatile long[] slots = new long[4];
+
+    private volatile Object[] elements = new Object[2];
+    private volatile int size;
+
+    /**
+     * The first element with a hash; null if there is none. It nearly always is the one that is
+     * looked for, and else {@link #find} gives that.
+     */
+    public E first(int hash) {
+        return find(hash, null);
+    }
+
+    /**
+     * The first element with a hash that is wanted; null if there is none.
+     *
+     * @param wanted null for any
+     */
+    public E find(int hash, Predicate<E> wanted) {
+        long[] table = slots;
+        int mask = table.length - 1;
+        for (int at = hash & mask; ; at = at + 1 & mask) {
+            long slot = (long) SLOTS.getAcquire(table, at);
+            if (slot == FREE) {
+                return null;
+            }
+            if ((int) (slot >>> Integer.SIZE) == hash) {
+                E element = element((int) slot - 1);
+                if (wanted == null || wanted.test(element)) {
+                    return element;
+                }
+            }
+        }
+    }
+
+    /** Adds an element, whatever is there. If the heap refuses, the table stays as it was. */
+    public void add(int hash, E element) {
+        int index = size;
+        if (index == elements.length) {
+            elements = Arrays.copyOf(elements, 2 * index);
+        }
+        if (3L * (index + 1) > 2L * slots.length) {
+            slots = doubled(slots);
+        }
+        elements[index] = element;
+        size = index + 1;
+        long[] table = slots;
+        long slot = (long) hash << Integer.SIZE | index + 1;
+        SLOTS.setRelease(table, freeFor(slot, table), slot);
+    }
+
+    private static long[] doubled(long[] table) {
+        long[] larger = new long[2 * table.length];
+        for (long slot : table) {
+            if (slot != FREE) {
+                larger[freeFor(slot, larger)] = slot;
+            }
+        }
+        return larger;
+    }
+
+    private static int freeFor(long slot, long[] table) {
+        int mask = table.length - 1;
+        int at = (int) (slot >>> Integer.SIZE) & mask;
+        while (table[at] != FREE) {
+            at = at + 1 & mask;
+        }
+        return at;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** The element that came as that one, counted from 0. */
+    public E get(int index) {
+        Objects.checkIndex(index, size);
+        return element(index);
+    }
+
+    @SuppressWarnings("unchecked") // add() alone fills the array
+    private E element(int index) {
+        return (E) elements[index];
+    }
+
+    /** In the order of arrival; without those that come meanwhile. */
+    public void forEach(Consumer<? super E> visitor) {
+        int count = size;
+        for (int index = 0; index < count; index++) {
+            visitor.accept(element(index));
+        }
+    }
+}

@@ -30,6 +30,7 @@ import io.annealdb.storage.PinnedFiles.PinnedFile;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -203,6 +204,16 @@ final class SimulatedPeer implements Peer {
                             return encoded;
                         });
         return new Arrived(runs.iterator());
+    }
+
+    @Override
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+        return Optional.of(new SimulatedBatch(this, question, inOrder));
+    }
+
+    @Override
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, ShardContent.Scan scan) {
+        return Optional.of(new SimulatedBatch(this, scan, inOrder));
     }
 
     /** Runs that have come over the network. */

@@ -101,6 +101,9 @@ public interface Peer extends ShardReads {
      * to the peer by itself, as everything does once it is closed. For one thread.
      */
     interface Batch extends ShardReads, AutoCloseable {
+        /** Whether the call itself has failed, and with it all shards that are left. */
+        boolean hasFailed();
+
         @Override
         void close();
     }
@@ -128,7 +131,7 @@ public interface Peer extends ShardReads {
     /** What waits over there for this node; also the cheapest sign of life. */
     HintsWaiting hintsForMe();
 
-    /** Rumours, and the answer to them. */
+    /** Gossip, and the answer to it. */
     Whisper gossip(Whisper whisper);
 
     /** The newest cluster image over there. */

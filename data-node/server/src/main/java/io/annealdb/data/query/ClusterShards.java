@@ -32,7 +32,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The shards of the cluster as queries see them. Any thread may use it. */
@@ -137,23 +136,11 @@ final class ClusterShards {
         private Prefetch prefetch(
                 List<ShardSource> inOrder,
                 BiFunction<Peer, List<ShardId>, Optional<Peer.Batch>> send) {
-            Map<NodeId, List<FailoverShardSource>> byOwner =
-                    inOrder.stream()
-                            .filter(this::isElsewhere)
-                            .map(FailoverShardSource.class::cast)
-                            .collect(Collectors.groupingBy(FailoverShardSource::wholeOwner));
-            List<Peer.Batch> batches = new ArrayList<>();
-            byOwner.forEach(
-                    (owner, shards) -> {
-                        List<ShardId> ids = shards.stream().map(FailoverShardSource::id).toList();
-                        Optional<Peer.Batch> batch =
-                                readings.query().call(() -> send.apply(peers.peer(owner), ids));
-                        if (batch.isPresent()) {
-                            batches.add(batch.get());
-                            shards.forEach(shard -> shard.readThrough(batch.get()));
-                        }
-                    });
-            return () -> batches.forEach(Peer.Batch::close);
+            return PrefetchedShards.start(
+                    inOrder.stream().map(FailoverShardSource.class::cast).toList(),
+                    this::isElsewhere,
+                    (owner, ids) ->
+                            readings.query().call(() -> send.apply(peers.peer(owner), ids)));
         }
 
         @Override

@@ -58,6 +58,9 @@ final class FailoverShardSource implements ShardSource {
     /** The call that has this shard's answer among others; null without one. */
     private Peer.Batch batch;
 
+    /** The shards that are read with this one from the current owner; null without any. */
+    private PrefetchedShards prefetched;
+
     private boolean asItIs;
     private boolean nobody;
     private String lastTrouble = "no owner answers queries";
@@ -180,9 +183,23 @@ final class FailoverShardSource implements ShardSource {
         return batch != null ? batch : reads.apply(current);
     }
 
-    /** Reads the current owner through a call for several shards, until that owner fails. */
-    void readThrough(Peer.Batch ofCurrentOwner) {
+    /**
+     * Reads the current owner together with other shards, until that owner fails.
+     *
+     * @param ofCurrentOwner the call for all of them; null if there is none
+     */
+    void readThrough(PrefetchedShards shards, Peer.Batch ofCurrentOwner) {
+        prefetched = shards;
         batch = ofCurrentOwner;
+    }
+
+    boolean isPrefetchedBy(PrefetchedShards shards) {
+        return prefetched == shards;
+    }
+
+    /** Whether there is an owner left to ask for a whole copy. */
+    boolean hasUntriedOwner() {
+        return !asItIs && next() != null;
     }
 
     /**
@@ -198,10 +215,27 @@ final class FailoverShardSource implements ShardSource {
         if (!owner.equals(current)) {
             return;
         }
+        PrefetchedShards others = failsForAllShards(failure) ? prefetched : null;
+        leave(failure);
+        if (others != null) {
+            others.ownerFailed(this, owner, failure);
+        }
+    }
+
+    private boolean failsForAllShards(RuntimeException failure) {
+        return batch != null && batch.hasFailed()
+                || failure instanceof PeerException away
+                        && (away.isSilence() || away.kind() == PeerException.Kind.NOT_SENT);
+    }
+
+    /** Leaves the current owner, which has failed for this shard or for all. */
+    void leave(RuntimeException failure) {
+        NodeId owner = current;
         lastTrouble = "cannot be read whole: " + failure.getMessage();
         failed.add(owner);
         current = null;
         batch = null;
+        prefetched = null;
         outdated |=
                 failure instanceof NotOwnerException
                         || failure instanceof PeerException peer

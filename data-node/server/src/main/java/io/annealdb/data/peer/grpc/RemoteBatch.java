@@ -110,6 +110,11 @@ final class RemoteBatch implements Peer.Batch {
     }
 
     @Override
+    public boolean hasFailed() {
+        return broken != null;
+    }
+
+    @Override
     public void close() {
         left.clear();
         stream.close();

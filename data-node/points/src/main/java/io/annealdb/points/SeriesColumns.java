@@ -1,6 +1,7 @@
 package io.annealdb.points;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * A run of points of one series as a read sees them: merged by stamp, deletes applied, one row a
@@ -37,7 +38,21 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
                     pickedPresent[i] = present[places[i]];
                 }
             }
-            return new Column(type, pickedBits, pickedPresent, texts);
+            Column picked = new Column(type, pickedBits, pickedPresent, texts);
+            return texts != null && count < texts.length / 2 ? picked.withOwnTexts() : picked;
+        }
+
+        /** Few rows must not keep the strings of all others on the heap; changes the bits. */
+        private Column withOwnTexts() {
+            byte[][] own = new byte[bits.length][];
+            int count = 0;
+            for (int row = 0; row < bits.length; row++) {
+                if (has(row)) {
+                    own[count] = texts[(int) bits[row]];
+                    bits[row] = count++;
+                }
+            }
+            return new Column(type, bits, present, Arrays.copyOf(own, count));
         }
 
         public FieldValue value(int row) {

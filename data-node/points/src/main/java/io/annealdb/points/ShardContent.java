@@ -35,10 +35,11 @@ public interface ShardContent extends NameSource {
      * @param fields names, in the order wanted; no row is returned that has none of them
      * @param minTime first time in ns, included
      * @param maxTime last time in ns, included
-     * @param rowsMax rows of a series behind which no more are needed; some may come all the same
+     * @param rowsMax rows of a series after which no more are needed; some may come all the same
      * @param ranges of some of the fields; rows outside may come all the same
      * @param ranking present if rowsMax counts the rows of all series together: only the first in
      *     order of time, of the values of these tags, and of the series' keys are needed
+     * @param filter leaves out more rows, for a shard that applies it
      */
     record Scan(
             SeriesPredicate series,
@@ -48,13 +49,36 @@ public interface ShardContent extends NameSource {
             boolean ascending,
             long rowsMax,
             List<FieldRange> ranges,
-            Optional<List<String>> ranking) {
+            Optional<List<String>> ranking,
+            Optional<Filter> filter) {
         public Scan {
             fields = List.copyOf(fields);
             ranges = List.copyOf(ranges);
             if (rowsMax < 1) {
                 throw new IllegalArgumentException("a scan of " + rowsMax + " rows a series");
             }
+        }
+
+        /** Without a filter. */
+        public Scan(
+                SeriesPredicate series,
+                List<String> fields,
+                long minTime,
+                long maxTime,
+                boolean ascending,
+                long rowsMax,
+                List<FieldRange> ranges,
+                Optional<List<String>> ranking) {
+            this(
+                    series,
+                    fields,
+                    minTime,
+                    maxTime,
+                    ascending,
+                    rowsMax,
+                    ranges,
+                    ranking,
+                    Optional.empty());
         }
 
         /** Rows of each series. */
@@ -78,7 +102,32 @@ public interface ShardContent extends NameSource {
                 boolean ascending) {
             this(series, fields, minTime, maxTime, ascending, Long.MAX_VALUE, List.of());
         }
+
+        /** The same of another time, both ends included. */
+        public Scan between(long first, long last) {
+            return new Scan(
+                    series, fields, first, last, ascending, rowsMax, ranges, ranking, filter);
+        }
+
+        /** {@link #rowsMax} for a shard that applies the filter. */
+        public long filteredRowsMax() {
+            return filter.isPresent() ? filter.get().rowsMax() : rowsMax;
+        }
+
+        /** {@link #ranking} for a shard that applies the filter. */
+        public Optional<List<String>> filteredRanking() {
+            return filter.isPresent() ? filter.get().ranking() : ranking;
+        }
     }
+
+    /**
+     * Which rows of a scan are needed; others may come all the same. It has a limit of its own,
+     * which counts the rows that are picked: so a shard that ignores the filter stops no sooner.
+     *
+     * @param rowsMax as that of a {@link Scan}
+     * @param ranking as that of a {@link Scan}
+     */
+    record Filter(RowPicker picker, long rowsMax, Optional<List<String>> ranking) {}
 
     /** Some series of a scan, for one thread to read while others read other parts. */
     interface Part {

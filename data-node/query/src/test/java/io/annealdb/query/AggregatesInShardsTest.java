@@ -42,6 +42,10 @@ class AggregatesInShardsTest {
                 "SELECT top(i, 7), h, f FROM m",
                 "SELECT bottom(i, h, 3), s FROM m WHERE f > 2 GROUP BY z",
                 "SELECT top(f, z, h, 5) FROM m ORDER BY time DESC",
+                "SELECT median(f), percentile(i, 60), mean(f) FROM m WHERE i > 0 GROUP BY z",
+                "SELECT percentile(f, 90) FROM m WHERE time >= 0 AND time < 300 GROUP BY time(70ns)",
+                "SELECT distinct(s) FROM m GROUP BY z ORDER BY time DESC",
+                "SELECT count(distinct(f)), mode(s), mode(b) FROM m",
                 "SELECT max(top) FROM (SELECT top(f, 2), i FROM m WHERE i > 0 GROUP BY h)"
             })
     void theAnswerIsThatOfTheRows(String statement) {
@@ -57,7 +61,7 @@ class AggregatesInShardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"top(f, 300)", "median(f)", "distinct(i)"})
+    @ValueSource(strings = {"top(f, 300)", "percentile(f, 50)", "mode(i)"})
     void whatWouldBeLargeIsComputedFromTheRows(String call) {
         FakeCluster cluster = cluster(2);
         assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");

@@ -81,7 +81,13 @@ class ManyShardGroupsTest {
     void fewScansAreOpenAtOnce() {
         FakeCluster cluster = cluster(1_000);
         assertThat(mostOpenScans(cluster, "SELECT * FROM m")).isBetween(1, 64);
-        assertThat(mostOpenScans(cluster, "SELECT * FROM m WHERE f > 9 GROUP BY h LIMIT 1"))
+        String tooDeepForShards = "f" + " + 0".repeat(300) + " > 9";
+        assertThat(
+                        mostOpenScans(
+                                cluster,
+                                "SELECT * FROM m WHERE "
+                                        + tooDeepForShards
+                                        + " GROUP BY h LIMIT 1"))
                 .as("neither those of later shard groups, nor those of earlier hosts")
                 .isEqualTo(1);
     }

@@ -59,7 +59,31 @@ public record Aggregation(
 
     /** Whether it can be computed where the rows lie. */
     public boolean canBeSent() {
-        return filter.canBeSent() && (beside.isEmpty() && portable() || picksFewPoints());
+        return filter.canBeSent()
+                && (beside.isEmpty() && hasOnly(this::isSent) || picksFewPoints());
+    }
+
+    private boolean isSent(Aggregate call) {
+        return PORTABLE.contains(call.function()) || keepsValues(call);
+    }
+
+    /** Whether a state grows with the different values of its bucket, and can be sent. */
+    boolean keepsValues() {
+        return calls.stream().anyMatch(this::keepsValues);
+    }
+
+    private boolean keepsValues(Aggregate call) {
+        return switch (call.function()) {
+            case "median", "distinct", Aggregate.COUNT_DISTINCT -> true;
+            case "percentile" -> !showsPointTime();
+            case "mode" -> call.argument().field() && !call.argument().type().numeric();
+            default -> false;
+        };
+    }
+
+    /** Whether a selector's result may stand at the time of its point, not of its bucket. */
+    boolean showsPointTime() {
+        return times.interval() == 0 && calls.size() == 1;
     }
 
     private boolean picksFewPoints() {

@@ -49,13 +49,22 @@ public final class ColumnReader {
      *     not asked for: a scan would count its rows to its limit
      */
     public ColumnReader(List<Wanted> wanted, Predicate<Wanted> readable) {
+        this(wanted, wanted.stream().filter(readable).map(Wanted::name).toList());
+    }
+
+    /**
+     * @param fields of the scan, in its order; a name that comes again does not count
+     */
+    ColumnReader(List<Wanted> wanted, List<String> fields) {
         this.wanted = List.copyOf(wanted);
         Map<String, Integer> placeOf = new LinkedHashMap<>();
-        wanted.stream()
-                .filter(readable)
-                .forEach(column -> placeOf.putIfAbsent(column.name(), placeOf.size()));
+        fields.forEach(name -> placeOf.putIfAbsent(name, placeOf.size()));
         this.scanned = List.copyOf(placeOf.keySet());
         this.places = wanted.stream().mapToInt(w -> placeOf.getOrDefault(w.name(), -1)).toArray();
+    }
+
+    List<Wanted> wanted() {
+        return wanted;
     }
 
     /** The fields to scan. */

@@ -57,7 +57,8 @@ final class GroupStates {
         for (Aggregate call : what.calls()) {
             states.add(
                     call.argument().field()
-                            ? PartialAggregate.of(call, beside, what.times().ascending())
+                            ? PartialAggregate.of(
+                                    call, beside, what.times().ascending(), what.showsPointTime())
                             : null);
         }
     }
@@ -141,7 +142,7 @@ final class GroupStates {
             return false;
         }
         int slot = buckets.slot(group, start);
-        boolean ownTime = times.interval() == 0 && states.size() == 1;
+        boolean ownTime = what.showsPointTime();
         for (int call = 0; call < states.size(); call++) {
             SeriesSummary.Column column = reader.column(run, call);
             boolean taken =
@@ -364,8 +365,7 @@ final class GroupStates {
     }
 
     private long[] times(int[] slots) {
-        boolean ownTime =
-                what.times().interval() == 0 && states.size() == 1 && what.calls().get(0).selects();
+        boolean ownTime = what.showsPointTime() && what.calls().get(0).selects();
         long[] times = new long[slots.length];
         for (int i = 0; i < slots.length; i++) {
             times[i] = ownTime ? portable(0).time(slots[i]) : shownStart(buckets.start(slots[i]));

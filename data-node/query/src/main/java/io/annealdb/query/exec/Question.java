@@ -279,27 +279,63 @@ public sealed interface Question<A> {
         }
     }
 
-    /** What the rows of some series come to, computed where they lie. */
-    record Totals(SeriesPredicate series, Aggregation what) implements Question<GroupTotals> {
+    /**
+     * What the rows of some series come to, computed where they lie.
+     *
+     * @param heldMax heap above which the answer is a {@link TooManyValuesException}
+     */
+    record Totals(SeriesPredicate series, Aggregation what, long heldMax)
+            implements Question<GroupTotals> {
+        /** Of totals that keep values and are sent: a group goes in one message. */
+        private static final long SENT_BYTES_MAX = 32 << 20;
+
         /** More parts than threads: some take longer than others. */
         private static final int PARTS_A_THREAD = 4;
 
+        /** Where values are kept, each part may hold all of them. */
+        private static final int VALUE_PARTS_MAX = 4;
+
+        public Totals(SeriesPredicate series, Aggregation what) {
+            this(series, what, Long.MAX_VALUE);
+        }
+
         @Override
         public GroupTotals answer(ShardContent copy, Means means) {
+            if (heldMax == Long.MAX_VALUE) {
+                return answer(copy, means, means.holding);
+            }
+            BoundedHolding bounded = new BoundedHolding(means.holding, heldMax);
+            GroupTotals totals = answer(copy, means, bounded);
+            bounded.lift();
+            return totals;
+        }
+
+        private GroupTotals answer(ShardContent copy, Means means, Holding holding) {
+            int partsMax =
+                    what.keepsValues()
+                            ? Math.min(means.threads, VALUE_PARTS_MAX)
+                            : PARTS_A_THREAD * means.threads;
             List<Callable<GroupTotals>> parts = new ArrayList<>();
-            for (ShardContent.Part part : copy.parts(scan(), PARTS_A_THREAD * means.threads)) {
-                parts.add(() -> total(part, means.holding));
+            for (ShardContent.Part part : copy.parts(scan(), partsMax)) {
+                parts.add(() -> total(part, holding));
             }
             SharedWork<GroupTotals> work = new SharedWork<>(parts);
             for (int helper = 1; helper < Math.min(means.threads, parts.size()); helper++) {
                 means.helpers.execute(work::help);
             }
-            GroupTotals all = new GroupTotals(what, means.holding);
+            GroupTotals all = new GroupTotals(what, holding);
             for (GroupTotals some : work.finish()) {
-                means.holding.accept(0);
+                holding.accept(0);
                 all.merge(some);
             }
             return all;
+        }
+
+        @Override
+        public Totals within(long bytesMax) {
+            return what.keepsValues()
+                    ? new Totals(series, what, Math.min(bytesMax, SENT_BYTES_MAX))
+                    : this;
         }
 
         /** The rows that are read. */
@@ -386,6 +422,11 @@ public sealed interface Question<A> {
         @Override
         public PlannedTotals ofNothing() {
             return new PlannedTotals(Map.of(), Optional.of(totals.ofNothing()));
+        }
+
+        @Override
+        public Planned within(long bytesMax) {
+            return new Planned(measurement, totals.within(bytesMax), allowance);
         }
     }
 

@@ -84,9 +84,16 @@ public record RowFilter(
      * @param withoutValues whether rows count that have no value in any of the wanted columns
      */
     public SeriesColumns counted(SeriesColumns run, boolean withoutValues) {
+        return counted(run, withoutValues, run);
+    }
+
+    /**
+     * @param from the same rows, of which those that count are taken
+     */
+    SeriesColumns counted(SeriesColumns run, boolean withoutValues, SeriesColumns from) {
         int wanted = run.columns().length - columns.size();
         if (condition == null && (withoutValues || isFull(run, wanted))) {
-            return run;
+            return from;
         }
         RowCondition test =
                 condition == null
@@ -100,7 +107,7 @@ public record RowFilter(
                 kept[count++] = row;
             }
         }
-        return count == kept.length ? run : run.rows(kept, count);
+        return count == kept.length ? from : from.rows(kept, count);
     }
 
     private int place(Expr.VarRef ref, int wanted) {

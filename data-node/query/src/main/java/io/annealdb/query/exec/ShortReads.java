@@ -68,9 +68,14 @@ final class ShortReads {
         if (cost.series() == 0) {
             return Optional.of(question.ofNothing());
         }
-        GroupTotals totals = question.answer(copy, new Question.Means(work -> {}, 1, holding));
-        allowance.take(totals.heapBytes());
-        return Optional.of(totals);
+        try {
+            GroupTotals totals = question.answer(copy, new Question.Means(work -> {}, 1, holding));
+            allowance.take(totals.heapBytes());
+            return Optional.of(totals);
+        } catch (TooManyValuesException e) {
+            allowance.take(question.heldMax());
+            return Optional.empty();
+        }
     }
 
     /** One block of each series is always little: a series that is written seldom has no more. */

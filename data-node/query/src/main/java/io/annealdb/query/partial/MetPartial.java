@@ -50,6 +50,16 @@ abstract class MetPartial implements PartialAggregate {
     }
 
     @Override
+    public void send(int slot, ByteWriter out) {
+        values.save(slot, out);
+    }
+
+    @Override
+    public void receive(int slot, ByteReader in) {
+        values.load(slot, in, Spill.NONE);
+    }
+
+    @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
         values.merge(slot, ((MetPartial) other).values, otherSlot);
     }

@@ -6,6 +6,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -308,10 +309,13 @@ final class MetValues {
     /**
      * Fills a slot that is empty.
      *
-     * @param spill has those on disk
+     * @param spill has those on disk; {@link Spill#NONE} for the bytes of another node
      */
     void load(int slot, ByteReader in, Spill spill) {
         if (in.readByte() == 1) {
+            if (spill == Spill.NONE) {
+                throw new MalformedException("values on the disk of another node");
+            }
             writtenOf(slot, spill).load(in);
         }
         for (int left = in.readCount(in.remaining(), "values"); left > 0; left--) {

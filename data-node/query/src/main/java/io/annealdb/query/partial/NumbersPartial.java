@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What needs all numbers of a bucket at its end: median, mode, percentile. Unlike the other states
- * it grows with the points, not with the buckets: these are held in arrays, on disk once they are
+ * What needs all numbers of a bucket with their times: mode, and a percentile whose point is shown.
+ * It grows with the points, not with the buckets: these are held in arrays, on disk once they are
  * too many, and the one that is wanted is selected instead of sorting all.
  */
 final class NumbersPartial implements PartialAggregate {
@@ -21,7 +21,6 @@ final class NumbersPartial implements PartialAggregate {
     private static final int AT_ONCE_MIN = 64;
 
     enum Finish {
-        MEDIAN,
         MODE,
         PERCENTILE
     }
@@ -63,10 +62,6 @@ final class NumbersPartial implements PartialAggregate {
 
     private Object value(long ordered) {
         return Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, ordered(ordered), null);
-    }
-
-    private double number(long ordered) {
-        return floats ? Double.longBitsToDouble(ordered(ordered)) : ordered;
     }
 
     @Override
@@ -166,40 +161,14 @@ final class NumbersPartial implements PartialAggregate {
                         here.count(),
                         atOnce);
         return switch (finish) {
-            case MEDIAN -> Result.of(median(here, numbers));
             case MODE -> Result.of(value(new ModeSearch(here, numbers, atOnce, ascending).mode()));
             case PERCENTILE -> percentile(here, numbers);
         };
     }
 
-    private double median(HeldPoints here, OrderedKeys numbers) {
-        long middle = here.count() / 2;
-        long above = numbers.at(middle);
-        if (here.count() % 2 == 1) {
-            return number(above);
-        }
-        double below = number(below(here, above, middle));
-        return below + (number(above) - below) / 2;
-    }
-
-    /** The number that stands before the one at a place. */
-    private static long below(HeldPoints here, long number, long place) {
-        long[] less = {0, Long.MIN_VALUE}; // how many, and the greatest of them
-        here.forEach(
-                (some, times, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        if (some[i] < number) {
-                            less[0]++;
-                            less[1] = Math.max(less[1], some[i]);
-                        }
-                    }
-                });
-        return less[0] == place ? less[1] : number;
-    }
-
     private List<Result> percentile(HeldPoints here, OrderedKeys numbers) {
-        long at = (long) Math.floor(here.count() * rank / 100 + 0.5) - 1;
-        if (at < 0 || at >= here.count()) {
+        long at = QuantilePartial.placeOf(rank, here.count());
+        if (at < 0) {
             return List.of();
         }
         return List.of(result(here, numbers.at(at), at));

@@ -58,7 +58,7 @@ public interface PartialAggregate {
      */
     void load(int slot, ByteReader in, Spill spill);
 
-    /** Writes a slot for another node's {@link #receive}; not of calls that keep all values. */
+    /** Writes a slot for another node's {@link #receive}; only of calls that can be sent. */
     default void send(int slot, ByteWriter out) {
         throw new UnsupportedOperationException("this state stays on its node");
     }
@@ -95,8 +95,10 @@ public interface PartialAggregate {
     /**
      * @param beside reads the other columns of the statement at a picked row
      * @param ascending the statement's order of time
+     * @param timeShown whether the answer may show the time of a percentile's point
      */
-    static PartialAggregate of(Aggregate call, PickedRow beside, boolean ascending) {
+    static PartialAggregate of(
+            Aggregate call, PickedRow beside, boolean ascending, boolean timeShown) {
         FieldType type = call.argument().type();
         boolean floats = type == FieldType.FLOAT;
         return switch (call.function()) {
@@ -109,14 +111,16 @@ public interface PartialAggregate {
                     new SelectorPartial(call.function(), type, beside, ascending);
             case "distinct" -> new DistinctPartial(false, type, ascending);
             case Aggregate.COUNT_DISTINCT -> new DistinctPartial(true, type, ascending);
-            case "median" -> new NumbersPartial(Finish.MEDIAN, type, 0, beside, ascending);
+            case "median" -> new QuantilePartial(call);
             case "mode" ->
                     type.numeric()
                             ? new NumbersPartial(Finish.MODE, type, 0, beside, ascending)
                             : new CommonestPartial(type, ascending);
             case "percentile" ->
-                    new NumbersPartial(
-                            Finish.PERCENTILE, type, call.parameter(), beside, ascending);
+                    timeShown || !beside.columns().isEmpty()
+                            ? new NumbersPartial(
+                                    Finish.PERCENTILE, type, call.parameter(), beside, ascending)
+                            : new QuantilePartial(call);
             case "top", "bottom" -> new ExtremesPartial(call, beside);
             case "sample" -> new SamplePartial((int) call.parameter(), beside);
             default -> throw new IllegalArgumentException("no such call: " + call);

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -56,11 +58,16 @@ final class FetchedRows implements SeriesSource {
                 scan.minTime() == fetched.minTime()
                         && scan.maxTime() == fetched.maxTime()
                         && scan.ascending() == fetched.ascending()
-                        && scan.rowsMax() <= fetched.rowsMax()
-                        && scan.ranking().equals(fetched.ranking())
+                        && picker(scan).equals(picker(fetched))
+                        && scan.filteredRowsMax() <= fetched.filteredRowsMax()
+                        && scan.filteredRanking().equals(fetched.filteredRanking())
                         && scan.fields().equals(fetched.fields())
                         && scan.ranges().equals(fetched.ranges());
         return covered ? runs(scan.series()).iterator() : shard.scan(scan);
+    }
+
+    private static Optional<RowPicker> picker(ShardContent.Scan scan) {
+        return scan.filter().map(ShardContent.Filter::picker);
     }
 
     private List<SeriesColumns> runs(SeriesPredicate predicate) {

@@ -12,6 +12,7 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.RowFilter;
+import io.annealdb.query.exec.ScanFilter;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
@@ -43,6 +44,9 @@ public final class MeasurementRead {
     private RowFilter rows = RowFilter.NONE;
     private ColumnReader reader;
     private boolean everyRow;
+
+    /** Null unless shards are given the condition on fields. */
+    private ScanFilter picker;
 
     /** Null unless only some of the series that the condition picks are wanted. */
     private SeriesPredicate picked;
@@ -122,6 +126,7 @@ public final class MeasurementRead {
         other.wanted = wanted;
         other.rows = rows;
         other.reader = reader;
+        other.picker = picker;
         other.everyRow = everyRow;
         other.picked = picked;
         other.ranking = ranking;
@@ -138,7 +143,7 @@ public final class MeasurementRead {
     /** The same for a statement with one group: its limit counts the rows of all series. */
     public MeasurementRead ranked(RowOrder order) {
         MeasurementRead other = from(sources());
-        other.ranking = everyRowCounts() && limitable() ? order.tags() : Optional.empty();
+        other.ranking = shardsCanLimit() ? order.tags() : Optional.empty();
         return other;
     }
 
@@ -160,8 +165,13 @@ public final class MeasurementRead {
         return filter.exact() && !budget.limited() && !found.subquery();
     }
 
-    /** Whether a scan may stop at a limit: only if all the rows are shown that it counts. */
-    public boolean limitable() {
+    /** Whether shards count just the rows that are shown, and so can stop at a limit. */
+    public boolean shardsCanLimit() {
+        return picker != null || everyRowCounts() && limitable();
+    }
+
+    /** Whether a scan without a filter may stop at a limit: all rows are shown that it counts. */
+    private boolean limitable() {
         return filter.exact() && reader.scanned().stream().noneMatch(found.mixedFields()::contains);
     }
 
@@ -226,6 +236,8 @@ public final class MeasurementRead {
         }
         wanted = List.copyOf(columns);
         reader = new ColumnReader(all, found::mayGive);
+        boolean sent = rows.hasCondition() && rows.canBeSent() && rereadable();
+        picker = sent ? new ScanFilter(reader, rows) : null;
     }
 
     /** Which rows count, once it is known which columns are wanted. */
@@ -323,7 +335,9 @@ public final class MeasurementRead {
                 select.ascending(),
                 limitable() ? rowsMax : Long.MAX_VALUE,
                 ranges,
-                ranking);
+                picker == null ? ranking : Optional.empty(),
+                Optional.ofNullable(picker)
+                        .map(by -> new ShardContent.Filter(by, rowsMax, ranking)));
     }
 
     /** What a statement may still read. */

@@ -88,7 +88,7 @@ final class StoredGroups {
         return rowsMax == Long.MAX_VALUE
                 ? (!bound.dimensions().isEmpty() || several)
                         && reads.stream().allMatch(MeasurementRead::rereadable)
-                : reads.stream().allMatch(read -> read.everyRowCounts() && read.limitable());
+                : reads.stream().allMatch(MeasurementRead::shardsCanLimit);
     }
 
     /** Empty unless all groups come out of one scan. */

@@ -61,8 +61,8 @@ class DifferentValuesOnDiskTest {
             CallSpec.Aggregate call =
                     new CallSpec.Aggregate(
                             function, new ColumnRef("f", type, false), 0, List.of(), 0);
-            PartialAggregate memory = PartialAggregate.of(call, PickedRow.NONE, ascending);
-            PartialAggregate disk = PartialAggregate.of(call, PickedRow.NONE, ascending);
+            PartialAggregate memory = PartialAggregate.of(call, PickedRow.NONE, ascending, true);
+            PartialAggregate disk = PartialAggregate.of(call, PickedRow.NONE, ascending, true);
             try (Spill spill = new Spill(new SpillFolder(folder, 0), 2_000, () -> 0)) {
                 for (int part = 0; part < 200; part++) {
                     SeriesColumns run = run(random, type, different);
@@ -88,8 +88,8 @@ class DifferentValuesOnDiskTest {
     /** The same after all slots were saved, loaded, and merged into a state without rows. */
     private static PartialAggregate moved(
             PartialAggregate from, CallSpec.Aggregate call, boolean ascending, Spill spill) {
-        PartialAggregate loaded = PartialAggregate.of(call, PickedRow.NONE, ascending);
-        PartialAggregate merged = PartialAggregate.of(call, PickedRow.NONE, ascending);
+        PartialAggregate loaded = PartialAggregate.of(call, PickedRow.NONE, ascending, true);
+        PartialAggregate merged = PartialAggregate.of(call, PickedRow.NONE, ascending, true);
         for (int slot = 0; slot < SLOTS; slot++) {
             ByteWriter out = new ByteWriter(64);
             from.save(slot, out);

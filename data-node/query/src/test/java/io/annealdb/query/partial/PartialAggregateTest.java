@@ -81,13 +81,13 @@ class PartialAggregateTest {
                             List.of(),
                             0);
             PickedRow nothing = new PickedRow(List.of(), 1, null);
-            PartialAggregate whole = PartialAggregate.of(call, nothing, true);
-            PartialAggregate merged = PartialAggregate.of(call, nothing, true);
+            PartialAggregate whole = PartialAggregate.of(call, nothing, true, true);
+            PartialAggregate merged = PartialAggregate.of(call, nothing, true, true);
             for (int part = 0; part < 4; part++) {
                 int rows = random.nextInt(12);
                 SeriesColumns run = run(random, type, rows, random.nextInt(20));
                 whole.add(2, run, 0, 0, rows);
-                PartialAggregate alone = PartialAggregate.of(call, nothing, true);
+                PartialAggregate alone = PartialAggregate.of(call, nothing, true, true);
                 alone.add(1, run, 0, 0, rows);
                 merged.merge(2, alone, 1);
             }

@@ -11,11 +11,7 @@ import java.util.List;
 
 /** Sorts all points by value and time, as InfluxDB does: what quicker ways have to agree with. */
 final class SortedPoints {
-    private record Point(Comparable<Object> value, long time, Object[] beside) {
-        double number() {
-            return ((Number) (Object) value).doubleValue();
-        }
-    }
+    private record Point(Comparable<Object> value, long time, Object[] beside) {}
 
     private static final Comparator<Point> BY_VALUE =
             Comparator.comparing(Point::value, (a, b) -> a.compareTo(b));
@@ -73,20 +69,9 @@ final class SortedPoints {
         List<Point> sorted = points.get(slot);
         sorted.sort(order);
         return switch (finish) {
-            case MEDIAN -> Result.of(median(sorted));
             case MODE -> Result.of(type == FieldType.BOOLEAN ? commonTruth(sorted) : mode(sorted));
             case PERCENTILE -> percentile(sorted);
         };
-    }
-
-    private static double median(List<Point> sorted) {
-        int middle = sorted.size() / 2;
-        if (sorted.size() % 2 == 1) {
-            return sorted.get(middle).number();
-        }
-        double below = sorted.get(middle - 1).number();
-        double above = sorted.get(middle).number();
-        return below + (above - below) / 2;
     }
 
     /**

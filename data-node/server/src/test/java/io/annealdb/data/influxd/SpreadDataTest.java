@@ -98,6 +98,10 @@ class SpreadDataTest {
                             "SELECT sum(v), median(v) FROM m GROUP BY pod",
                             "SELECT count(v) FROM m WHERE v > 100 GROUP BY zone",
                             "SELECT * FROM (SELECT v FROM m GROUP BY pod) WHERE v < 900",
+                            "SELECT * FROM m WHERE v % 97 = 5 ORDER BY time DESC LIMIT 9",
+                            "SELECT percentile(v, 95), median(v) FROM m",
+                            "SELECT count(distinct(v)) FROM m GROUP BY zone",
+                            "SELECT distinct(v) FROM m WHERE v < 20",
                             "SHOW SERIES")) {
                 JsonNode expected = atOnce.query("db", statement);
                 assertThat(expected.at("/results/0/series")).as(statement).isNotEmpty();

@@ -7,6 +7,7 @@ import io.annealdb.data.peer.RefusedException;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.TooManyValuesException;
 import io.grpc.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,9 @@ final class Failures {
         if (failure instanceof RefusedException) {
             return Status.FAILED_PRECONDITION.withDescription(failure.getMessage());
         }
-        if (failure instanceof MalformedException || failure instanceof IllegalArgumentException) {
+        if (failure instanceof MalformedException
+                || failure instanceof IllegalArgumentException
+                || failure instanceof TooManyValuesException) {
             return Status.INVALID_ARGUMENT.withDescription(failure.getMessage());
         }
         if (failure instanceof QueryException query && query.isTooCostly()) {

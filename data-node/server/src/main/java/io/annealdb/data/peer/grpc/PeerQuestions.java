@@ -282,7 +282,8 @@ final class PeerQuestions {
                 throw e;
             }
         }
-        // A peer of an earlier release: its rows are aggregated here.
+        // A peer of an earlier release, or a shard with too many different values: its rows are
+        // aggregated here.
         try (ColumnStream rows = peer.scan(shard, question.scan(), asItIs)) {
             return question.of(rows, holding);
         }

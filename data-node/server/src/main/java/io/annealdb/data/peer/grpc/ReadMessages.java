@@ -13,6 +13,7 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
 import io.annealdb.proto.RowRanking;
+import io.annealdb.proto.ScanFilterProto;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
@@ -20,7 +21,9 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ScanFilter;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /** Scans and totals as messages. */
@@ -45,7 +48,8 @@ final class ReadMessages {
 
     static ScanRequest encode(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
         ScanRequest.Builder out = ScanRequest.newBuilder();
-        scan.ranking().ifPresent(tags -> out.setRanking(RowRanking.newBuilder().addAllTags(tags)));
+        scan.ranking().ifPresent(tags -> out.setRanking(ranking(tags)));
+        scan.filter().ifPresent(filter -> out.setFilter(encode(filter)));
         return out.setShardId(shard.value())
                 .setPredicate(encode(scan.series()))
                 .addAllFields(scan.fields())
@@ -53,9 +57,30 @@ final class ReadMessages {
                 .setMaxTime(scan.maxTime())
                 .setAscending(scan.ascending())
                 .setAsItIs(asItIs)
-                .setRowsMax(scan.rowsMax() == Long.MAX_VALUE ? 0 : scan.rowsMax())
+                .setRowsMax(limit(scan.rowsMax()))
                 .addAllRanges(scan.ranges().stream().map(ReadMessages::encode).toList())
                 .build();
+    }
+
+    private static ScanFilterProto.Builder encode(ShardContent.Filter filter) {
+        ScanFilterProto.Builder out =
+                ScanFilterProto.newBuilder()
+                        .setCondition(UnsafeByteOperations.unsafeWrap(filter.picker().encode()))
+                        .setRowsMax(limit(filter.rowsMax()));
+        filter.ranking().ifPresent(tags -> out.setRanking(ranking(tags)));
+        return out;
+    }
+
+    private static RowRanking.Builder ranking(List<String> tags) {
+        return RowRanking.newBuilder().addAllTags(tags);
+    }
+
+    private static long limit(long rowsMax) {
+        return rowsMax == Long.MAX_VALUE ? 0 : rowsMax;
+    }
+
+    private static long rowsMax(long limit) {
+        return limit > 0 ? limit : Long.MAX_VALUE;
     }
 
     static TotalsRequest encode(ShardId shard, Question.Totals question, boolean asItIs) {
@@ -74,11 +99,29 @@ final class ReadMessages {
                 request.getMinTime(),
                 request.getMaxTime(),
                 request.getAscending(),
-                request.getRowsMax() > 0 ? request.getRowsMax() : Long.MAX_VALUE,
+                rowsMax(request.getRowsMax()),
                 request.getRangesList().stream().map(ReadMessages::decode).toList(),
                 request.hasRanking()
                         ? Optional.of(request.getRanking().getTagsList())
-                        : Optional.empty());
+                        : Optional.empty(),
+                request.hasFilter() ? filter(request) : Optional.empty());
+    }
+
+    /** Empty for a condition of a later release: the caller filters the rows anyway. */
+    private static Optional<ShardContent.Filter> filter(ScanRequest request) {
+        ScanFilterProto sent = request.getFilter();
+        try {
+            return Optional.of(
+                    new ShardContent.Filter(
+                            ScanFilter.decode(
+                                    sent.getCondition().toByteArray(), request.getFieldsList()),
+                            rowsMax(sent.getRowsMax()),
+                            sent.hasRanking()
+                                    ? Optional.of(sent.getRanking().getTagsList())
+                                    : Optional.empty()));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
     }
 
     static Question.Totals decode(TotalsRequest request) {

@@ -46,6 +46,11 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** The same where the first rows of all series are wanted: each part gives that many. */
     private static final int PART_RANKED_MIN = 32_768;
 
+    /**
+     * Parts among which the first rows that meet a filter are searched: all may have to be read.
+     */
+    private static final int FILTERED_PARTS = 4;
+
     /** So few series are looked for one by one, rather than all that the shard holds listed. */
     private static final int LISTED_MIN = 256;
 
@@ -325,16 +330,21 @@ public final class LocalView extends IndexedNames implements ShardView {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
-        int seriesMin = scan.rowsMax() == 1 ? PART_ROWS_MIN : PART_SERIES_MIN;
-        if (RankedScan.isWorthIt(scan, series)) {
-            seriesMin = PART_RANKED_MIN;
-        }
-        int count = Math.max(1, Math.min(partsMax, series.size() / seriesMin));
+        int count = Math.max(1, Math.min(partsMax, partCount(scan, series)));
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
             parts.add(new SnapshotPart(snapshot, some, lanes, scan));
         }
         return parts;
+    }
+
+    private static int partCount(Scan scan, Candidates series) {
+        int plain = series.size() / (scan.rowsMax() == 1 ? PART_ROWS_MIN : PART_SERIES_MIN);
+        if (!RankedScan.isWorthIt(scan, series)) {
+            return plain;
+        }
+        int searching = scan.filter().isPresent() ? Math.min(plain, FILTERED_PARTS) : 1;
+        return Math.max(searching, series.size() / PART_RANKED_MIN);
     }
 
     @Override

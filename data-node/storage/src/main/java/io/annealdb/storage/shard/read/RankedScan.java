@@ -32,6 +32,12 @@ final class RankedScan {
     /** Bounds the heap of a scan: a few hundred bytes a row that is kept. */
     private static final int ROWS_MAX = 10_000;
 
+    /**
+     * After so many rows that a filter has left out, ranking is given up: few rows meet such a
+     * filter, and a plain scan finds them in one pass.
+     */
+    private static final int LEFT_OUT_MAX = 131_072;
+
     private final Snapshot snapshot;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
@@ -42,24 +48,30 @@ final class RankedScan {
     /** The best rows so far; the last of them is at the head. */
     private final PriorityQueue<Rank> kept = new PriorityQueue<>(Comparator.reverseOrder());
 
+    private long leftOut;
+
     private RankedScan(Snapshot snapshot, LanesByMeasurement lanesOf, ShardView.Scan scan) {
         this.snapshot = snapshot;
         this.lanesOf = lanesOf;
         this.scan = scan;
-        this.tags = scan.ranking().orElseThrow().toArray(String[]::new);
+        this.tags = scan.filteredRanking().orElseThrow().toArray(String[]::new);
         this.caches = snapshot.caches();
         this.reader = new SeriesReader(snapshot);
     }
 
     static boolean isWorthIt(ShardView.Scan scan, Candidates series) {
-        return scan.ranking().isPresent() && scan.rowsMax() <= ROWS_MAX && series.size() > 1;
+        return scan.filteredRanking().isPresent()
+                && scan.filteredRowsMax() <= ROWS_MAX
+                && series.size() > 1;
     }
 
     static Iterator<SeriesColumns> rows(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
         RankedScan ranked = new RankedScan(snapshot, lanesOf, scan);
         ranked.rank(series);
-        return ranked.rowsKept();
+        return ranked.isGivenUp()
+                ? new SnapshotScan(snapshot, series, lanesOf, ranked.narrowed())
+                : ranked.rowsKept();
     }
 
     /** Where a row stands in the order of the scan. */
@@ -103,9 +115,16 @@ final class RankedScan {
             }
             if (batch.size() == BATCH) {
                 read(batch);
+                if (isGivenUp()) {
+                    return;
+                }
             }
         }
         read(batch);
+    }
+
+    private boolean isGivenUp() {
+        return leftOut > LEFT_OUT_MAX;
     }
 
     /** No row of the series ranks before it; null if it has none in the scan's time. */
@@ -140,14 +159,14 @@ final class RankedScan {
     }
 
     private boolean isAmongFirst(Rank row) {
-        return kept.size() < scan.rowsMax() || row.compareTo(kept.peek()) < 0;
+        return kept.size() < scan.filteredRowsMax() || row.compareTo(kept.peek()) < 0;
     }
 
     /** Empties the batch. */
     private void read(List<Rank> batch) {
         PriorityQueue<Rank> bounds = new PriorityQueue<>(batch);
         batch.clear();
-        while (!bounds.isEmpty() && isAmongFirst(bounds.peek())) {
+        while (!bounds.isEmpty() && isAmongFirst(bounds.peek()) && !isGivenUp()) {
             read(bounds.poll().series);
         }
     }
@@ -159,9 +178,20 @@ final class RankedScan {
         }
         reader.start(lanes.lanes, series.key(), series.id(), SeriesReader.Wanted.of(narrowed()));
         SeriesColumns run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
-        while (run != null && keepsAll(series, run.times())) {
+        while (run != null && keepsAll(series, picked(run).times()) && goesOnAfter(series, run)) {
             run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
         }
+    }
+
+    private SeriesColumns picked(SeriesColumns run) {
+        SeriesColumns picked =
+                scan.filter().isEmpty() ? run : scan.filter().get().picker().pick(run);
+        leftOut += run.size() - picked.size();
+        return picked;
+    }
+
+    private boolean goesOnAfter(Candidate series, SeriesColumns run) {
+        return !isGivenUp() && isAmongFirst(new Rank(series, run.times()[run.size() - 1]));
     }
 
     private boolean keepsAll(Candidate series, long[] times) {
@@ -171,7 +201,7 @@ final class RankedScan {
                 return false;
             }
             kept.add(row);
-            if (kept.size() > scan.rowsMax()) {
+            if (kept.size() > scan.filteredRowsMax()) {
                 kept.poll();
             }
         }
@@ -180,18 +210,13 @@ final class RankedScan {
 
     /** The scan without the times after the last row that is needed. */
     private ShardView.Scan narrowed() {
-        if (kept.size() < scan.rowsMax()) {
+        if (kept.size() < scan.filteredRowsMax()) {
             return scan;
         }
         long last = kept.peek().time;
-        return new ShardView.Scan(
-                scan.series(),
-                scan.fields(),
-                scan.ascending() ? scan.minTime() : last,
-                scan.ascending() ? last : scan.maxTime(),
-                scan.ascending(),
-                scan.rowsMax(),
-                scan.ranges());
+        return scan.ascending()
+                ? scan.between(scan.minTime(), last)
+                : scan.between(last, scan.maxTime());
     }
 
     private Iterator<SeriesColumns> rowsKept() {

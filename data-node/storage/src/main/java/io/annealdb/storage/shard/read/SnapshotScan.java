@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.merge.ColumnArrays;
@@ -9,10 +10,21 @@ import java.util.NoSuchElementException;
 
 /** The rows of some series of a snapshot, one series after another. For one thread at a time. */
 final class SnapshotScan implements Iterator<SeriesColumns> {
+    /**
+     * Of so many rows in a row that a filter leaves out, the last is given all the same: so the
+     * reader learns that the scan goes on, and can end it.
+     */
+    private static final int LEFT_OUT_MAX = 65_536;
+
+    /** Rows that a filter is given at once, at least. */
+    private static final int FILTERED_MIN = 256;
+
     private final Snapshot snapshot;
     private final Iterator<Candidate> series;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
+    private final RowPicker picker; // null without a filter
+    private final long rowsMax;
     private final SeriesReader.Wanted wanted;
     private final SeriesPlaces places;
     private final SeriesReader reader;
@@ -21,6 +33,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private ScanLanes lanes;
     private SeriesColumns next;
     private long given; // rows of the current series
+    private int leftOut; // by the filter, since a run was given
 
     SnapshotScan(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
@@ -28,6 +41,8 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
         this.series = series.iterator();
         this.lanesOf = lanesOf;
         this.scan = scan;
+        this.picker = scan.filter().map(ShardView.Filter::picker).orElse(null);
+        this.rowsMax = scan.filteredRowsMax();
         this.places = SeriesPlaces.of(snapshot, series);
         this.reader =
                 new SeriesReader(
@@ -36,22 +51,34 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
         this.wanted = SeriesReader.Wanted.of(scan);
-        this.edges = scan.rowsMax() == 1 ? new BlockEdges(snapshot, scan, places) : null;
+        this.edges = rowsMax == 1 && picker == null ? new BlockEdges(snapshot, scan, places) : null;
     }
 
     @Override
     public boolean hasNext() {
         while (next == null) {
-            if (current != null && given < scan.rowsMax()) {
-                next = lanes.next(current.key(), reader, scan.ascending(), scan.rowsMax() - given);
+            SeriesColumns run = null;
+            if (current != null && given < rowsMax) {
+                long needed = Math.max(rowsMax - given, picker == null ? 0 : FILTERED_MIN);
+                run = lanes.next(current.key(), reader, scan.ascending(), needed);
             }
-            if (next != null) {
-                given += next.size();
+            if (run != null) {
+                take(run);
             } else if (!startNext()) {
                 return false;
             }
         }
         return true;
+    }
+
+    private void take(SeriesColumns run) {
+        SeriesColumns picked = picker == null ? run : picker.pick(run);
+        given += picked.size();
+        leftOut += run.size();
+        if (picked.size() > 0 || leftOut >= LEFT_OUT_MAX) {
+            next = picked.size() > 0 ? picked : run.rows(new int[] {run.size() - 1}, 1);
+            leftOut = 0;
+        }
     }
 
     private boolean startNext() {

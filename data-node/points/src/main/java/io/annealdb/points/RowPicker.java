@@ -1,0 +1,14 @@
+package io.annealdb.points;
+
+/** Picks the rows of a scan that meet a statement's condition. Any thread may use it. */
+public interface RowPicker {
+    /**
+     * The rows of a run that are needed, with the same columns; perhaps none.
+     *
+     * @param run with the fields of the scan that this picker was made for
+     */
+    SeriesColumns pick(SeriesColumns run);
+
+    /** As it is sent to another node. */
+    byte[] encode();
+}

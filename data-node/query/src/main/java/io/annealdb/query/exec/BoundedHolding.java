@@ -1,0 +1,32 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.query.Holding;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Bounds what totals take while they are computed for another node. It has no disk to go to. */
+final class BoundedHolding implements Holding {
+    private final Holding counted;
+    private final AtomicLong held = new AtomicLong();
+    private volatile long bytesMax;
+
+    BoundedHolding(Holding counted, long bytesMax) {
+        this.counted = counted;
+        this.bytesMax = bytesMax;
+    }
+
+    /**
+     * @throws TooManyValuesException above the bound
+     */
+    @Override
+    public void accept(long bytes) {
+        counted.accept(bytes);
+        if (held.addAndGet(bytes) > bytesMax && bytes >= 0) {
+            throw new TooManyValuesException(bytesMax);
+        }
+    }
+
+    /** The totals are whole: once their first part is sent, they cannot be refused. */
+    void lift() {
+        bytesMax = Long.MAX_VALUE;
+    }
+}

@@ -1,0 +1,214 @@
+package io.annealdb.query.partial;
+
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.Spill;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The values of a bucket without their times, as keys that sort as the values do. Measured values
+ * repeat: so keys are listed as they come, and counted from when on that takes less room. Some may
+ * be on disk. For one thread.
+ */
+final class KeyBag implements RankSearch.Source {
+    /** A key in the table takes as much as so many in the list. */
+    private static final int COUNTED_COST = 4;
+
+    /** Counting is tried when so many are listed, then at four times as many, and so on. */
+    private static final int FIRST_TRIAL = 512;
+
+    /** Keys that do not repeat among so many are not counted: the table would be slow. */
+    private static final int LAST_TRIAL = 1 << 19;
+
+    /** Longs that are read from disk at once; even, for pairs. */
+    private static final int PIECE = 1 << 14;
+
+    private static final long[] NONE = {};
+
+    /**
+     * Longs on disk.
+     *
+     * @param counted whether they are pairs of a key and its count
+     */
+    private record Segment(long at, int length, boolean counted) {}
+
+    private long[] listed = NONE;
+    private int listedCount;
+    private int nextTrial = FIRST_TRIAL;
+    private KeyCounts counted; // null until counting pays
+    private List<Segment> segments = List.of();
+    private Spill spill; // null without segments
+    private long count;
+
+    @Override
+    public long count() {
+        return count;
+    }
+
+    /** Of what is in memory. */
+    long heapBytes() {
+        return (long) Long.BYTES * listed.length + (counted == null ? 0 : counted.heapBytes());
+    }
+
+    void add(long key) {
+        count++;
+        if (counted == null || !counted.add(key, 1, countedMax())) {
+            list(key);
+        }
+    }
+
+    private long countedMax() {
+        return Math.min(count, LAST_TRIAL) / COUNTED_COST;
+    }
+
+    private void list(long key) {
+        if (listedCount == listed.length) {
+            listed = Arrays.copyOf(listed, 8 + listedCount + listedCount / 2);
+        }
+        listed[listedCount++] = key;
+        if (listedCount == nextTrial) {
+            tryCounting();
+        }
+    }
+
+    private void tryCounting() {
+        KeyCounts trial = new KeyCounts();
+        int taken = 0;
+        while (taken < listedCount && trial.add(listed[taken], 1, listedCount / COUNTED_COST)) {
+            taken++;
+        }
+        if (taken < listedCount) {
+            nextTrial = nextTrial < LAST_TRIAL ? COUNTED_COST * nextTrial : -1;
+            return;
+        }
+        listed = NONE;
+        listedCount = 0;
+        if (counted == null) {
+            counted = trial;
+        } else {
+            addCounted(trial.pairs());
+        }
+    }
+
+    /** Leaves {@link #count} to the caller. */
+    private void addCounted(long[] pairs) {
+        counted = counted == null ? new KeyCounts() : counted;
+        counted.reserve(pairs.length / 2);
+        for (int at = 0; at < pairs.length; at += 2) {
+            counted.add(pairs[at], pairs[at + 1], Long.MAX_VALUE);
+        }
+    }
+
+    /** Takes in those of the same statement. */
+    void addAll(KeyBag others) {
+        count += others.count - others.listedCount;
+        if (others.counted != null) {
+            addCounted(others.counted.pairs());
+        }
+        for (int at = 0; at < others.listedCount; at++) {
+            add(others.listed[at]);
+        }
+        others.segments.forEach(segment -> addSegment(segment, others.spill));
+    }
+
+    private void addSegment(Segment segment, Spill where) {
+        segments = segments.isEmpty() ? new ArrayList<>() : segments;
+        segments.add(segment);
+        spill = where;
+    }
+
+    /** Writes what is in memory to disk. */
+    void spillTo(Spill where) {
+        if (listedCount > 0) {
+            addSegment(new Segment(where.append(listed, listedCount), listedCount, false), where);
+        }
+        if (counted != null) {
+            long[] pairs = counted.pairs();
+            addSegment(new Segment(where.append(pairs, pairs.length), pairs.length, true), where);
+        }
+        listed = NONE;
+        listedCount = 0;
+        counted = null;
+    }
+
+    @Override
+    public void forEach(RankSearch.Sink sink) {
+        sink.listed(listed, listedCount);
+        if (counted != null) {
+            sink.counted(counted.pairs(), 2 * counted.size());
+        }
+        long[] piece = segments.isEmpty() ? NONE : new long[PIECE];
+        for (Segment segment : segments) {
+            for (int from = 0; from < segment.length; from += PIECE) {
+                int length = Math.min(PIECE, segment.length - from);
+                spill.read(segment.at + (long) from * Long.BYTES, piece, length);
+                if (segment.counted) {
+                    sink.counted(piece, length);
+                } else {
+                    sink.listed(piece, length);
+                }
+            }
+        }
+    }
+
+    /** Writes them for {@link #load}; those on disk stay where they are. */
+    void save(ByteWriter out) {
+        out.writeUnsigned(count);
+        out.writeUnsigned(segments.size());
+        for (Segment segment : segments) {
+            out.writeUnsigned(segment.at);
+            out.writeUnsigned(segment.length);
+            out.writeByte(segment.counted ? 1 : 0);
+        }
+        out.writeUnsigned(listedCount);
+        for (int at = 0; at < listedCount; at++) {
+            out.writeLong(listed[at]);
+        }
+        long[] pairs = counted == null ? NONE : counted.pairs();
+        out.writeUnsigned(pairs.length / 2);
+        for (int at = 0; at < pairs.length; at += 2) {
+            out.writeLong(pairs[at]);
+            out.writeUnsigned(pairs[at + 1]);
+        }
+    }
+
+    /**
+     * @param from has those on disk; {@link Spill#NONE} for the bytes of another node
+     * @throws MalformedException if the counts do not add up
+     */
+    static KeyBag load(ByteReader in, Spill from) {
+        KeyBag bag = new KeyBag();
+        bag.count = in.readUnsigned();
+        for (int left = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
+                left > 0;
+                left--) {
+            long at = in.readUnsigned();
+            int length = in.readCount(Integer.MAX_VALUE, "values");
+            bag.addSegment(new Segment(at, length, in.readByte() == 1), from);
+        }
+        bag.listedCount = in.readCount(in.remaining() / Long.BYTES, "values");
+        bag.listed = new long[bag.listedCount];
+        Arrays.setAll(bag.listed, at -> in.readLong());
+        long inMemory = bag.listedCount;
+        int different = in.readCount(in.remaining() / Long.BYTES, "counted values");
+        long[] pairs = new long[2 * different];
+        for (int at = 0; at < pairs.length; at += 2) {
+            pairs[at] = in.readLong();
+            pairs[at + 1] = in.readUnsigned();
+            if (pairs[at + 1] <= 0) {
+                throw new MalformedException("a value that has come " + pairs[at + 1] + " times");
+            }
+            inMemory += pairs[at + 1];
+        }
+        if (different > 0) {
+            bag.addCounted(pairs);
+        }
+        if (bag.segments.isEmpty() && inMemory != bag.count) {
+            throw new MalformedException(inMemory + " values where " + bag.count + " are counted");
+        }
+        return bag;
+    }
+}

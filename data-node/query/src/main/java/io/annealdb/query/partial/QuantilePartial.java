@@ -1,0 +1,142 @@
+package io.annealdb.query.partial;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.query.Spill;
+import io.annealdb.query.plan.CallSpec.Aggregate;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * median(), and percentile() where the answer shows nothing of its point but the value. So values
+ * are kept without their times and equal ones counted, and the state can be sent.
+ */
+final class QuantilePartial implements PartialAggregate {
+    /** Of a bag without keys. */
+    private static final int BAG_BYTES = 64;
+
+    private final boolean median;
+    private final boolean floats;
+    private final double rank;
+
+    /** By slot; numbers as {@link Values#ordered} has them. */
+    private final List<KeyBag> bags = new ArrayList<>();
+
+    private long bytes;
+
+    QuantilePartial(Aggregate call) {
+        this.median = call.function().equals("median");
+        this.floats = call.argument().type() == FieldType.FLOAT;
+        this.rank = call.parameter();
+    }
+
+    private KeyBag at(int slot) {
+        while (bags.size() <= slot) {
+            bags.add(new KeyBag());
+            bytes += BAG_BYTES;
+        }
+        return bags.get(slot);
+    }
+
+    @Override
+    public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
+        KeyBag bag = at(slot);
+        SeriesColumns.Column column = run.columns()[columnIndex];
+        bytes -= bag.heapBytes();
+        for (int row = from; row < to; row++) {
+            if (column.has(row)) {
+                bag.add(Values.ordered(floats, column.bits()[row]));
+            }
+        }
+        bytes += bag.heapBytes();
+    }
+
+    @Override
+    public long valueBytes() {
+        return bytes;
+    }
+
+    @Override
+    public long spillable(int slot) {
+        return slot < bags.size() ? bags.get(slot).heapBytes() : 0;
+    }
+
+    @Override
+    public void spill(int slot, Spill spill) {
+        bytes -= spillable(slot);
+        at(slot).spillTo(spill);
+    }
+
+    @Override
+    public void save(int slot, ByteWriter out) {
+        at(slot).save(out);
+    }
+
+    @Override
+    public void load(int slot, ByteReader in, Spill spill) {
+        KeyBag loaded = KeyBag.load(in, spill);
+        KeyBag empty = at(slot);
+        bytes += loaded.heapBytes() - empty.heapBytes();
+        bags.set(slot, loaded);
+    }
+
+    @Override
+    public void send(int slot, ByteWriter out) {
+        save(slot, out);
+    }
+
+    @Override
+    public void receive(int slot, ByteReader in) {
+        load(slot, in, Spill.NONE);
+    }
+
+    @Override
+    public void merge(int slot, PartialAggregate other, int otherSlot) {
+        List<KeyBag> others = ((QuantilePartial) other).bags;
+        if (otherSlot < others.size()) {
+            KeyBag bag = at(slot);
+            bytes -= bag.heapBytes();
+            bag.addAll(others.get(otherSlot));
+            bytes += bag.heapBytes();
+        }
+    }
+
+    @Override
+    public List<Result> results(int slot) {
+        if (slot >= bags.size() || bags.get(slot).count() == 0) {
+            return List.of();
+        }
+        KeyBag bag = bags.get(slot);
+        if (median) {
+            return Result.of(median(bag));
+        }
+        long place = placeOf(rank, bag.count());
+        if (place < 0) {
+            return List.of();
+        }
+        long bits = Values.ordered(floats, RankSearch.keyAt(bag, place));
+        return Result.of(Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, bits, null));
+    }
+
+    /** Which of so many values in order is a percentile, from 0; negative if none is. */
+    static long placeOf(double rank, long count) {
+        long place = (long) Math.floor(count * rank / 100 + 0.5) - 1;
+        return place < count ? place : -1;
+    }
+
+    private double median(KeyBag bag) {
+        long middle = bag.count() / 2;
+        double above = number(RankSearch.keyAt(bag, middle));
+        if (bag.count() % 2 == 1) {
+            return above;
+        }
+        double below = number(RankSearch.keyAt(bag, middle - 1));
+        return below + (above - below) / 2;
+    }
+
+    private double number(long key) {
+        return floats ? Double.longBitsToDouble(Values.ordered(true, key)) : key;
+    }
+}

@@ -1,0 +1,179 @@
+package io.annealdb.query.partial;
+
+import java.util.Arrays;
+
+/**
+ * Finds a key by its place in the order, among any number of them and in little memory. Each pass
+ * over all keys narrows the range in which the place lies; the few keys of the last range are
+ * copied, and selected from.
+ */
+final class RankSearch {
+    /** Into which a pass divides the range. */
+    private static final int PARTS_BITS = 11;
+
+    /** So few keys are selected from. */
+    private static final int SELECTED_MAX = 1 << 13;
+
+    /** Gives all keys, in any order and as often as it is asked. */
+    interface Source {
+        long count();
+
+        void forEach(Sink sink);
+    }
+
+    /** Takes keys piece by piece; the arrays may be longer than what is in them. */
+    interface Sink {
+        void listed(long[] keys, int length);
+
+        /**
+         * @param pairs each key and after it how often it has come
+         */
+        void counted(long[] pairs, int length);
+    }
+
+    private final Source source;
+    private long least = Long.MIN_VALUE;
+    private long greatest = Long.MAX_VALUE;
+
+    /** Keys in the range, and the place among them. */
+    private long within;
+
+    private long rank;
+
+    private RankSearch(Source source, long place) {
+        this.source = source;
+        this.within = source.count();
+        this.rank = place;
+    }
+
+    /**
+     * @param place from 0, below the source's count
+     */
+    static long keyAt(Source source, long place) {
+        return new RankSearch(source, place).find();
+    }
+
+    private long find() {
+        if (within > SELECTED_MAX) {
+            Bounds bounds = new Bounds();
+            source.forEach(bounds);
+            least = bounds.min;
+            greatest = bounds.max;
+        }
+        while (within > SELECTED_MAX && least < greatest) {
+            narrow();
+        }
+        if (least == greatest) {
+            return least;
+        }
+        Copy copy = new Copy(least, greatest, (int) within);
+        source.forEach(copy);
+        return Selection.select(copy.found, (int) rank);
+    }
+
+    private void narrow() {
+        Histogram histogram = new Histogram(least, greatest);
+        source.forEach(histogram);
+        int part = 0;
+        while (rank >= histogram.parts[part]) {
+            rank -= histogram.parts[part++];
+        }
+        within = histogram.parts[part];
+        least += (long) part << histogram.shift;
+        long wide = (1L << histogram.shift) - 1;
+        greatest = Long.compareUnsigned(greatest - least, wide) <= 0 ? greatest : least + wide;
+    }
+
+    /** Whether a key is in a range, by one comparison: which side it is on cannot be predicted. */
+    private static boolean isWithin(long key, long least, long greatest) {
+        return key - least + Long.MIN_VALUE <= greatest - least + Long.MIN_VALUE;
+    }
+
+    private static final class Bounds implements Sink {
+        private long min = Long.MAX_VALUE;
+        private long max = Long.MIN_VALUE;
+
+        @Override
+        public void listed(long[] keys, int length) {
+            take(keys, length, 1);
+        }
+
+        @Override
+        public void counted(long[] pairs, int length) {
+            take(pairs, length, 2);
+        }
+
+        private void take(long[] keys, int length, int step) {
+            for (int at = 0; at < length; at += step) {
+                min = Math.min(min, keys[at]);
+                max = Math.max(max, keys[at]);
+            }
+        }
+    }
+
+    private static final class Histogram implements Sink {
+        private final long least;
+        private final long greatest;
+        private final int shift;
+        private final long[] parts = new long[1 << PARTS_BITS];
+
+        Histogram(long least, long greatest) {
+            this.least = least;
+            this.greatest = greatest;
+            int bits = Long.SIZE - Long.numberOfLeadingZeros(greatest - least);
+            this.shift = Math.max(0, bits - PARTS_BITS);
+        }
+
+        @Override
+        public void listed(long[] keys, int length) {
+            for (int at = 0; at < length; at++) {
+                take(keys[at], 1);
+            }
+        }
+
+        @Override
+        public void counted(long[] pairs, int length) {
+            for (int at = 0; at < length; at += 2) {
+                take(pairs[at], pairs[at + 1]);
+            }
+        }
+
+        private void take(long key, long count) {
+            if (isWithin(key, least, greatest)) {
+                parts[(int) (key - least >>> shift)] += count;
+            }
+        }
+    }
+
+    private static final class Copy implements Sink {
+        private final long least;
+        private final long greatest;
+        private final long[] found;
+        private int size;
+
+        Copy(long least, long greatest, int count) {
+            this.least = least;
+            this.greatest = greatest;
+            this.found = new long[count];
+        }
+
+        @Override
+        public void listed(long[] keys, int length) {
+            for (int at = 0; at < length; at++) {
+                if (isWithin(keys[at], least, greatest)) {
+                    found[size++] = keys[at];
+                }
+            }
+        }
+
+        @Override
+        public void counted(long[] pairs, int length) {
+            for (int at = 0; at < length; at += 2) {
+                if (isWithin(pairs[at], least, greatest)) {
+                    Arrays.fill(found, size, size + (int) pairs[at + 1], pairs[at]);
+                    size += (int) pairs[at + 1];
+                }
+            }
+        }
+    }
+}

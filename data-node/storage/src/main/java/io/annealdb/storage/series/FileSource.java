@@ -48,10 +48,19 @@ final class FileSource {
     /** A part that begins with its own checksum. */
     byte[] readChunk(long offset, int length) {
         byte[] bytes = read(offset, length);
-        if (Checksum.get(bytes, 0) != Checksum.of(bytes, Integer.BYTES, length)) {
+        checkChunk(bytes, 0, length, offset);
+        return bytes;
+    }
+
+    /**
+     * Checks such a part in bytes {@code [from, to)}.
+     *
+     * @param offset of that part in the file
+     */
+    void checkChunk(byte[] bytes, int from, int to, long offset) {
+        if (Checksum.get(bytes, from) != Checksum.of(bytes, from + Integer.BYTES, to)) {
             throw damaged(offset);
         }
-        return bytes;
     }
 
     DamagedException damaged(long offset) {

@@ -21,6 +21,7 @@ public interface KeyWalk {
      */
     static KeyWalk of(SeriesFile file, RoaringBitmap some, KeyRange range) {
         TableCursor cursor = file.keyCursor();
+        boolean all = some.contains(file.numbers());
         return new KeyWalk() {
             private boolean begun;
 
@@ -31,7 +32,7 @@ public interface KeyWalk {
                                 ? cursor.next()
                                 : cursor.seek(range.from(), range.from().length);
                 begun = true;
-                while (more && !some.contains(cursor.number())) {
+                while (more && !all && !some.contains(cursor.number())) {
                     more = cursor.next();
                 }
                 return more

@@ -136,6 +136,22 @@ final class SortedTable {
         return source.readChunk(begin, (int) (chunks().begin[chunk + 1] - begin));
     }
 
+    /** The bytes of the chunks {@code [first, end)} one after another, by one read. */
+    byte[] chunks(int first, int end) {
+        byte[] bytes = source.read(chunks().begin[first], bytesOf(first, end));
+        for (int chunk = first; chunk < end; chunk++) {
+            source.checkChunk(
+                    bytes, bytesOf(first, chunk), bytesOf(first, chunk + 1), chunks().begin[chunk]);
+        }
+        return bytes;
+    }
+
+    /** How long the chunks {@code [first, end)} are together. */
+    int bytesOf(int first, int end) {
+        long[] begin = chunks().begin;
+        return (int) (begin[end] - begin[first]);
+    }
+
     /** Reads a chunk again, against its checksum. */
     void check(int chunk) {
         read(chunk);

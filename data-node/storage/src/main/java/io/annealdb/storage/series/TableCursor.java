@@ -4,10 +4,22 @@ import java.util.Arrays;
 
 /** Walks over a table, entry by entry, in the order of their keys. For one thread. */
 final class TableCursor {
+    /** After so many chunks in a row the next ones are read together, up to so many bytes. */
+    private static final int IN_A_ROW_MIN = 8;
+
+    private static final int AHEAD_BYTES_MAX = 32 << 10;
+
     private final SortedTable table;
     private int nextChunk;
+    private int inARow; // chunks that were entered since the last jump
+
+    /** The chunks {@code [firstRead, endRead)}. */
     private byte[] bytes = {};
+
+    private int firstRead;
+    private int endRead;
     private int at;
+    private int chunkEnd;
     private byte[] key = new byte[128];
     private int length;
     private int valueFrom;
@@ -26,13 +38,12 @@ final class TableCursor {
 
     /** Goes to the next entry; false after the last. */
     boolean next() {
-        if (at == bytes.length) {
+        if (at == chunkEnd) {
             if (nextChunk >= table.chunkCount()) {
                 standing = false;
                 return false;
             }
-            bytes = table.chunk(nextChunk++);
-            at = Integer.BYTES;
+            enter(nextChunk++);
         }
         int shared = readUnsigned();
         int rest = readUnsigned();
@@ -48,6 +59,22 @@ final class TableCursor {
         valueTo = at;
         standing = true;
         return true;
+    }
+
+    private void enter(int chunk) {
+        if (chunk >= endRead) {
+            int endMax = Math.min(table.chunkCount(), chunk + (inARow < IN_A_ROW_MIN ? 1 : inARow));
+            int end = chunk + 1;
+            while (end < endMax && table.bytesOf(chunk, end + 1) <= AHEAD_BYTES_MAX) {
+                end++;
+            }
+            bytes = end == chunk + 1 ? table.chunk(chunk) : table.chunks(chunk, end);
+            firstRead = chunk;
+            endRead = end;
+        }
+        inARow++;
+        at = table.bytesOf(firstRead, chunk) + Integer.BYTES;
+        chunkEnd = table.bytesOf(firstRead, chunk + 1);
     }
 
     private int readUnsigned() {
@@ -71,8 +98,10 @@ final class TableCursor {
             return true;
         }
         if (table.reaches(nextChunk, target, targetLength)) {
-            nextChunk = table.chunkOf(target, targetLength, nextChunk);
-            at = bytes.length;
+            int chunk = table.chunkOf(target, targetLength, nextChunk);
+            inARow = chunk == nextChunk ? inARow : 0;
+            nextChunk = chunk;
+            at = chunkEnd;
         }
         while (next()) {
             if (compareTo(target, targetLength) >= 0) {

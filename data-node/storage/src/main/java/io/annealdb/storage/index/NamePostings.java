@@ -20,7 +20,7 @@ final class NamePostings implements Names {
 
     static final int MEMBER_BYTES = 2;
 
-    private static final int EMPTY_BYTES = 240;
+    private static final int EMPTY_BYTES = 240 + BITMAP_BYTES;
     private static final int FIRST_NAMES = 4;
 
     private byte[] text = new byte[32];
@@ -36,6 +36,9 @@ final class NamePostings implements Names {
 
     private RoaringBitmap[] shared = new RoaringBitmap[1];
     private int sharedCount;
+
+    /** The series of all names: each {@code SELECT *} asks which tags there are. */
+    private final RoaringBitmap all = new RoaringBitmap();
 
     @Override
     public int size() {
@@ -61,6 +64,7 @@ final class NamePostings implements Names {
      * @return the series of the name if there are several by now; else null
      */
     RoaringBitmap add(byte[] name, int from, int to, int id) {
+        all.add(id);
         int slot = slot(name, from, to);
         if (slots[slot] == 0) {
             append(name, from, to, id, slot);
@@ -76,6 +80,16 @@ final class NamePostings implements Names {
         RoaringBitmap with = shared[~series[at]];
         with.add(id);
         return with;
+    }
+
+    /**
+     * Adds a series to those of a name, without a search for the name.
+     *
+     * @param ofName as {@link #add(byte[], int, int, int)} has given them
+     */
+    void add(RoaringBitmap ofName, int id) {
+        all.add(id);
+        ofName.add(id);
     }
 
     private void append(byte[] name, int from, int to, int id, int slot) {
@@ -176,11 +190,7 @@ final class NamePostings implements Names {
 
     @Override
     public RoaringBitmap ofAll() {
-        RoaringBitmap found = new RoaringBitmap();
-        for (int at = 0; at < count; at++) {
-            addTo(found, at);
-        }
-        return found;
+        return all;
     }
 
     /** In the order in which they came. */

@@ -47,32 +47,37 @@ final class Postings {
         int end;
         for (int part = 0; part < named.length; part = end) {
             end = SeriesKey.partEnd(named, part);
-            RoaringBitmap with = recent.get(named, part, end);
-            if (with == null) {
-                with = addPart(named, part, end, id);
-                if (with != null) {
-                    recent.put(named, part, end, with);
-                }
-            } else {
-                with.add(id);
+            if (recent.add(named, part, end, id) || addPart(named, part, end, id)) {
+                bytes += NamePostings.MEMBER_BYTES;
             }
-            bytes += with == null ? 0 : NamePostings.MEMBER_BYTES;
         }
     }
 
-    /** Of a part of a key: of a measurement without tags, or of a tag alone. */
-    private RoaringBitmap addPart(byte[] key, int from, int to, int id) {
+    /**
+     * Of a part of a key: of a measurement without tags, or of a tag alone.
+     *
+     * @return whether other series have it too
+     */
+    private boolean addPart(byte[] key, int from, int to, int id) {
+        NamePostings names;
+        RoaringBitmap with;
         int equals = plainEquals(key, from, to);
         if (equals >= 0) {
-            String tag = new String(key, from + 1, equals - from - 1, StandardCharsets.US_ASCII);
-            return add(valuesOf(tag), key, equals + 1, to, id);
+            names =
+                    valuesOf(
+                            new String(
+                                    key, from + 1, equals - from - 1, StandardCharsets.US_ASCII));
+            with = add(names, key, equals + 1, to, id);
+        } else {
+            SeriesKey part = SeriesKey.ofCanonical(key, from, to);
+            SortedMap<String, String> tag = part.tags();
+            names = tag.isEmpty() ? measurements : valuesOf(tag.firstKey());
+            with = add(names, tag.isEmpty() ? part.measurement() : tag.get(tag.firstKey()), id);
         }
-        SeriesKey part = SeriesKey.ofCanonical(key, from, to);
-        SortedMap<String, String> tag = part.tags();
-        if (tag.isEmpty()) {
-            return add(measurements, part.measurement(), id);
+        if (with != null) {
+            recent.put(key, from, to, names, with);
         }
-        return add(valuesOf(tag.firstKey()), tag.get(tag.firstKey()), id);
+        return with != null;
     }
 
     /**
@@ -135,7 +140,7 @@ final class Postings {
         List<String> sorted = new ArrayList<>(tags.keySet());
         sorted.sort(SeriesFileWriter.TAG_ORDER);
         for (String tag : sorted) {
-            out.tag(tag, tags.get(tag).ofAll());
+            out.tag(tag, tags.get(tag).ofAll().clone());
             tags.get(tag).writeTo(out::value);
         }
     }

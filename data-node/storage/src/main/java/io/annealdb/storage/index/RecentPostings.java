@@ -11,26 +11,31 @@ import org.roaringbitmap.RoaringBitmap;
 final class RecentPostings {
     private static final int SLOTS = 1024;
 
-    private final byte[][] names = new byte[SLOTS][];
-    private final RoaringBitmap[] postings = new RoaringBitmap[SLOTS];
+    /**
+     * @param name the bytes of a key
+     * @param series those that have it, which are a part of {@code among}
+     */
+    private record Recent(byte[] name, NamePostings among, RoaringBitmap series) {}
 
-    /** Those that bytes {@code [from, to)} of a key name; null if not among these. */
-    RoaringBitmap get(byte[] key, int from, int to) {
-        int slot = slot(key, from, to);
-        byte[] name = names[slot];
-        boolean found = name != null && Arrays.equals(name, 0, name.length, key, from, to);
-        return found ? postings[slot] : null;
+    private final Recent[] slots = new Recent[SLOTS];
+
+    /**
+     * Adds a series to those that bytes {@code [from, to)} of its key name.
+     *
+     * @return false if they are not among these
+     */
+    boolean add(byte[] key, int from, int to, int id) {
+        Recent recent = slots[slot(key, from, to)];
+        boolean found =
+                recent != null && Arrays.equals(recent.name, 0, recent.name.length, key, from, to);
+        if (found) {
+            recent.among.add(recent.series, id);
+        }
+        return found;
     }
 
-    void put(byte[] key, int from, int to, RoaringBitmap named) {
-        int slot = slot(key, from, to);
-        names[slot] = Arrays.copyOfRange(key, from, to);
-        postings[slot] = named;
-    }
-
-    void clear() {
-        Arrays.fill(names, null);
-        Arrays.fill(postings, null);
+    void put(byte[] key, int from, int to, NamePostings among, RoaringBitmap series) {
+        slots[slot(key, from, to)] = new Recent(Arrays.copyOfRange(key, from, to), among, series);
     }
 
     private static int slot(byte[] key, int from, int to) {

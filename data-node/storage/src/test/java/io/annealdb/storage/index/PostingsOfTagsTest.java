@@ -9,6 +9,18 @@ import org.junit.jupiter.api.Test;
 
 class PostingsOfTagsTest {
     @Test
+    void aTagKnowsAllItsSeriesAlsoThoseOfAValueThatCameJustBefore() {
+        Postings postings = new Postings();
+        for (int id = 0; id < 100; id++) {
+            String tags = (id % 10 == 3 ? "" : ",dc=d" + id % 2) + ",pod=p" + id;
+            postings.add(SeriesKey.ofCanonical("m" + tags), id);
+        }
+        assertThat(postings.values("dc").ofAll()).hasSize(90).doesNotContain(3, 93);
+        assertThat(postings.values("pod").ofAll()).hasSize(100);
+        assertThat(postings.values("none").ofAll()).isEmpty();
+    }
+
+    @Test
     void seriesAreFoundByTheirTagsWhateverTheirCharacters() {
         List<String> texts = List.of("a", "a=b", "a,b", "a b", "\u00e4", "a\\b");
         Postings postings = new Postings();

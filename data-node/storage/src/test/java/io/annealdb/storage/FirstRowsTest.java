@@ -2,9 +2,12 @@ package io.annealdb.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.Stamp;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.RandomRows;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +41,29 @@ class FirstRowsTest {
             }
             assertFirstRows(fixture.shard, random);
         }
+    }
+
+    /** The numbers of the first series differ in their high halves, and go against their keys. */
+    @Test
+    void theFirstRowsOfVeryManySeriesComeInTheOrderOfTheirKeys() throws IOException {
+        Fixture fixture = new Fixture(1);
+        Stamp stamp = fixture.rows.anyStamp();
+        Rows.Builder rows = Rows.builder();
+        int count = 66_000;
+        for (int series = 0; series < count; series++) {
+            long time = series % (count / 3 - 1) == 0 ? 0 : 1;
+            SeriesKey key = SeriesKey.ofCanonical("m,s=" + (999_999 - series));
+            rows.add(key, time, stamp, Map.of("v", new FieldValue.IntegerValue(series)));
+        }
+        fixture.shard.store(rows.build());
+        ShardView.Scan first =
+                new ShardView.Scan(
+                        EVERY, List.of("v"), 0, 1, true, 4, List.of(), Optional.of(List.of()));
+        List<SeriesKey> given = new ArrayList<>();
+        try (ShardView view = fixture.shard.view()) {
+            view.scan(first).forEachRemaining(run -> given.add(run.series()));
+        }
+        assertThat(given).hasSize(4).isSorted();
     }
 
     private static void assertFirstRows(Shard shard, Random random) throws IOException {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,8 +80,12 @@ class SpreadDataTest {
             InfluxApi inParts = api(two.with("cluster.query-buffer-size", "64k").start(1, 2), 1);
             for (InfluxApi api : List.of(atOnce, inParts)) {
                 api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
-                assertThat(api.write("consistency=all&precision=s&db=db", podsThatComeAndGo()))
-                        .isEqualTo("204 ");
+                // On one node the numbers of pods differ in their high halves, too.
+                String others = otherSeries(api == atOnce ? 1 << 16 : 1);
+                for (String lines : List.of(podsThatComeAndGo(0), others, podsThatComeAndGo(1))) {
+                    assertThat(api.write("consistency=all&precision=s&db=db", lines))
+                            .isEqualTo("204 ");
+                }
             }
             for (String statement :
                     List.of(
@@ -102,7 +108,7 @@ class SpreadDataTest {
                             "SELECT percentile(v, 95), median(v) FROM m",
                             "SELECT count(distinct(v)) FROM m GROUP BY zone",
                             "SELECT distinct(v) FROM m WHERE v < 20",
-                            "SHOW SERIES")) {
+                            "SHOW SERIES FROM m")) {
                 JsonNode expected = atOnce.query("db", statement);
                 assertThat(expected.at("/results/0/series")).as(statement).isNotEmpty();
                 assertThat(expected.equals(inParts.query("db", statement))).as(statement).isTrue();
@@ -124,13 +130,25 @@ class SpreadDataTest {
         }
     }
 
-    /** Four hours, in each more pods than a short read takes; a value is the number of its pod. */
-    private static String podsThatComeAndGo() {
+    private static String otherSeries(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(series -> "other,s=" + series + " v=1i 0")
+                .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * Four hours, in each more pods than a short read takes; a value is the number of its pod.
+     *
+     * @param parity of the pods' numbers
+     */
+    private static String podsThatComeAndGo(int parity) {
         StringBuilder lines = new StringBuilder();
         for (int second = 0; second < 4 * 3_600; second += 2) {
             int pod = second / 8 + second * 37 % 601;
-            lines.append(
-                    "m,pod=p" + pod + ",zone=z" + pod % 3 + " v=" + pod + "i " + second + "\n");
+            if (pod % 2 == parity) {
+                lines.append(
+                        "m,pod=p" + pod + ",zone=z" + pod % 3 + " v=" + pod + "i " + second + "\n");
+            }
         }
         return lines.toString();
     }

@@ -38,6 +38,9 @@ final class RankedScan {
      */
     private static final int LEFT_OUT_MAX = 131_072;
 
+    /** Each series that is searched under a filter counts as so many of those rows. */
+    private static final int SERIES_COST = 32;
+
     private final Snapshot snapshot;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
@@ -176,7 +179,13 @@ final class RankedScan {
         if (lanes.isEmpty()) {
             return;
         }
-        reader.start(lanes.lanes, series.key(), series.id(), SeriesReader.Wanted.of(narrowed()));
+        leftOut += scan.filter().isPresent() ? SERIES_COST : 0;
+        reader.start(
+                lanes.lanes,
+                series.key(),
+                series.id(),
+                SeriesReader.Wanted.of(narrowed()),
+                lanes.ranges.leavingOut());
         SeriesColumns run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
         while (run != null && keepsAll(series, picked(run).times()) && goesOnAfter(series, run)) {
             run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
@@ -227,8 +236,7 @@ final class RankedScan {
                         .sorted(Comparator.comparing(keys::get))
                         .mapToInt(Integer::intValue)
                         .toArray();
-        Candidates series =
-                new ListedCandidates(ids, () -> keys::get, RoaringBitmap.bitmapOfUnordered(ids));
+        Candidates series = new ListedCandidates(ids, () -> keys::get, RoaringBitmap.bitmapOf(ids));
         return new SnapshotScan(snapshot, series, lanesOf, narrowed());
     }
 }

@@ -26,6 +26,9 @@ final class KeyBag implements RankSearch.Source {
     /** Longs that are read from disk at once; even, for pairs. */
     private static final int PIECE = 1 << 14;
 
+    /** So few keys are selected from; among more, another pass is faster. */
+    private static final int SELECTED_MAX = 1 << 13;
+
     private static final long[] NONE = {};
 
     /**
@@ -43,9 +46,15 @@ final class KeyBag implements RankSearch.Source {
     private Spill spill; // null without segments
     private long count;
 
-    @Override
-    public long count() {
+    long count() {
         return count;
+    }
+
+    /**
+     * @param place in the order of keys, from 0
+     */
+    long keyAt(long place) {
+        return RankSearch.keyAt(this, count, place, SELECTED_MAX);
     }
 
     /** Of what is in memory. */

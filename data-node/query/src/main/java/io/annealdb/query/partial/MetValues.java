@@ -112,6 +112,7 @@ final class MetValues {
             return entryOf(slot, Values.ordered(type == FieldType.FLOAT, bits), null);
         }
         byte[] text = column.texts()[(int) bits];
+        // The hash is sent with the string: all releases have to compute the same.
         return entryOf(slot, Arrays.hashCode(text), text);
     }
 

@@ -2,14 +2,8 @@ package io.annealdb.query.partial;
 
 import java.util.Arrays;
 
-/**
- * Finds keys by their place in the order, of more than memory has room for: each pass over all of
- * them tells in which small part of the range the place lies.
- */
+/** Finds keys by their place in the order, or by their range, of more than memory has room for. */
 final class OrderedKeys {
-    /** Into which a pass divides the range. */
-    private static final int PARTS_BITS = 16;
-
     /** Gives all keys, in any order and as often as it is asked. */
     interface Source {
         void forEach(Sink sink);
@@ -34,33 +28,16 @@ final class OrderedKeys {
 
     /** The key at a place, from 0. */
     long at(long place) {
-        long least = Long.MIN_VALUE;
-        long greatest = Long.MAX_VALUE;
-        long within = count;
-        long rank = place; // within the range
-        while (within > atOnce && least < greatest) {
-            long from = least;
-            long to = greatest;
-            int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(to - from) - PARTS_BITS);
-            long[] parts = new long[1 << PARTS_BITS];
-            source.forEach(
-                    key -> {
-                        if (from <= key && key <= to) {
-                            parts[(int) (key - from >>> shift)]++;
-                        }
-                    });
-            int part = 0;
-            while (rank >= parts[part]) {
-                rank -= parts[part++];
-            }
-            within = parts[part];
-            least = from + ((long) part << shift);
-            long wide = (1L << shift) - 1;
-            greatest = Long.compareUnsigned(to - least, wide) <= 0 ? to : least + wide;
-        }
-        return least == greatest
-                ? least
-                : Selection.select(between(least, greatest, (int) within), (int) rank);
+        return RankSearch.keyAt(this::giveTo, count, place, atOnce);
+    }
+
+    private void giveTo(RankSearch.Sink sink) {
+        long[] one = new long[1];
+        source.forEach(
+                key -> {
+                    one[0] = key;
+                    sink.listed(one, 1);
+                });
     }
 
     /**

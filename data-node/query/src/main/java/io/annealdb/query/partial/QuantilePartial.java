@@ -116,7 +116,7 @@ final class QuantilePartial implements PartialAggregate {
         if (place < 0) {
             return List.of();
         }
-        long bits = Values.ordered(floats, RankSearch.keyAt(bag, place));
+        long bits = Values.ordered(floats, bag.keyAt(place));
         return Result.of(Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, bits, null));
     }
 
@@ -128,11 +128,11 @@ final class QuantilePartial implements PartialAggregate {
 
     private double median(KeyBag bag) {
         long middle = bag.count() / 2;
-        double above = number(RankSearch.keyAt(bag, middle));
+        double above = number(bag.keyAt(middle));
         if (bag.count() % 2 == 1) {
             return above;
         }
-        double below = number(RankSearch.keyAt(bag, middle - 1));
+        double below = number(bag.keyAt(middle - 1));
         return below + (above - below) / 2;
     }
 

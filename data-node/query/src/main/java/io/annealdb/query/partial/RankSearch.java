@@ -11,13 +11,8 @@ final class RankSearch {
     /** Into which a pass divides the range. */
     private static final int PARTS_BITS = 11;
 
-    /** So few keys are selected from. */
-    private static final int SELECTED_MAX = 1 << 13;
-
     /** Gives all keys, in any order and as often as it is asked. */
     interface Source {
-        long count();
-
         void forEach(Sink sink);
     }
 
@@ -40,27 +35,29 @@ final class RankSearch {
 
     private long rank;
 
-    private RankSearch(Source source, long place) {
+    private RankSearch(Source source, long count, long place) {
         this.source = source;
-        this.within = source.count();
+        this.within = count;
         this.rank = place;
     }
 
     /**
-     * @param place from 0, below the source's count
+     * @param count of the source's keys
+     * @param place from 0, below that
+     * @param copiedMax so many keys may be copied
      */
-    static long keyAt(Source source, long place) {
-        return new RankSearch(source, place).find();
+    static long keyAt(Source source, long count, long place, int copiedMax) {
+        return new RankSearch(source, count, place).find(copiedMax);
     }
 
-    private long find() {
-        if (within > SELECTED_MAX) {
+    private long find(int copiedMax) {
+        if (within > copiedMax) {
             Bounds bounds = new Bounds();
             source.forEach(bounds);
             least = bounds.min;
             greatest = bounds.max;
         }
-        while (within > SELECTED_MAX && least < greatest) {
+        while (within > copiedMax && least < greatest) {
             narrow();
         }
         if (least == greatest) {

@@ -59,28 +59,6 @@ public interface ShardContent extends NameSource {
             }
         }
 
-        /** Without a filter. */
-        public Scan(
-                SeriesPredicate series,
-                List<String> fields,
-                long minTime,
-                long maxTime,
-                boolean ascending,
-                long rowsMax,
-                List<FieldRange> ranges,
-                Optional<List<String>> ranking) {
-            this(
-                    series,
-                    fields,
-                    minTime,
-                    maxTime,
-                    ascending,
-                    rowsMax,
-                    ranges,
-                    ranking,
-                    Optional.empty());
-        }
-
         /** Rows of each series. */
         public Scan(
                 SeriesPredicate series,
@@ -90,7 +68,16 @@ public interface ShardContent extends NameSource {
                 boolean ascending,
                 long rowsMax,
                 List<FieldRange> ranges) {
-            this(series, fields, minTime, maxTime, ascending, rowsMax, ranges, Optional.empty());
+            this(
+                    series,
+                    fields,
+                    minTime,
+                    maxTime,
+                    ascending,
+                    rowsMax,
+                    ranges,
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         /** All rows. */

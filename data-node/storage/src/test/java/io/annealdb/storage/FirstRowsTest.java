@@ -58,7 +58,15 @@ class FirstRowsTest {
         fixture.shard.store(rows.build());
         ShardView.Scan first =
                 new ShardView.Scan(
-                        EVERY, List.of("v"), 0, 1, true, 4, List.of(), Optional.of(List.of()));
+                        EVERY,
+                        List.of("v"),
+                        0,
+                        1,
+                        true,
+                        4,
+                        List.of(),
+                        Optional.of(List.of()),
+                        Optional.empty());
         List<SeriesKey> given = new ArrayList<>();
         try (ShardView view = fixture.shard.view()) {
             view.scan(first).forEachRemaining(run -> given.add(run.series()));
@@ -104,7 +112,8 @@ class FirstRowsTest {
                                 all.ascending(),
                                 rowsMax,
                                 List.of(),
-                                Optional.of(tags)),
+                                Optional.of(tags),
+                                Optional.empty()),
                         tags);
         assertThat(given.stream().limit(rowsMax).toList())
                 .isEqualTo(inOrder(view, all, tags).stream().limit(rowsMax).toList());

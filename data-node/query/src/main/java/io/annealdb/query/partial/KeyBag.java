@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
@@ -10,8 +11,9 @@ import java.util.List;
 
 /**
  * The values of a bucket without their times, as keys that sort as the values do. Measured values
- * repeat: so keys are listed as they come, and counted from when on that takes less room. Some may
- * be on disk. For one thread.
+ * repeat: so keys are listed as they come, and counted from when on that takes less room: in an
+ * array if they are decimals of a narrow range, else in a hash table. Some may be on disk. For one
+ * thread.
  */
 final class KeyBag implements RankSearch.Source {
     /** A key in the table takes as much as so many in the list. */
@@ -38,13 +40,19 @@ final class KeyBag implements RankSearch.Source {
      */
     private record Segment(long at, int length, boolean counted) {}
 
+    private final boolean floats;
     private long[] listed = NONE;
     private int listedCount;
     private int nextTrial = FIRST_TRIAL;
-    private KeyCounts counted; // null until counting pays
+    private DecimalCounts decimals; // null until counting pays, as the next
+    private KeyCounts counted;
     private List<Segment> segments = List.of();
     private Spill spill; // null without segments
     private long count;
+
+    KeyBag(boolean floats) {
+        this.floats = floats;
+    }
 
     long count() {
         return count;
@@ -59,12 +67,28 @@ final class KeyBag implements RankSearch.Source {
 
     /** Of what is in memory. */
     long heapBytes() {
-        return (long) Long.BYTES * listed.length + (counted == null ? 0 : counted.heapBytes());
+        return (long) Long.BYTES * listed.length
+                + (decimals == null ? 0 : decimals.heapBytes())
+                + (counted == null ? 0 : counted.heapBytes());
     }
 
-    void add(long key) {
+    /** Takes in the values of some rows, as a column has them. */
+    void add(long[] bits, int from, int to) {
+        if (decimals == null && counted == null) {
+            reserve(
+                    listedCount < nextTrial
+                            ? Math.min(to - from, nextTrial - listedCount)
+                            : to - from);
+        }
+        for (int row = from; row < to; row++) {
+            add(Values.ordered(floats, bits[row]));
+        }
+    }
+
+    private void add(long key) {
         count++;
-        if (counted == null || !counted.add(key, 1, countedMax())) {
+        if ((decimals == null || !decimals.add(key, 1))
+                && (counted == null || !counted.add(key, 1, countedMax()))) {
             list(key);
         }
     }
@@ -73,10 +97,14 @@ final class KeyBag implements RankSearch.Source {
         return Math.min(count, LAST_TRIAL) / COUNTED_COST;
     }
 
-    private void list(long key) {
-        if (listedCount == listed.length) {
-            listed = Arrays.copyOf(listed, 8 + listedCount + listedCount / 2);
+    private void reserve(int more) {
+        if (more > listed.length - listedCount) {
+            listed = Arrays.copyOf(listed, listedCount + Math.max(more, 1 + listedCount / 2));
         }
+    }
+
+    private void list(long key) {
+        reserve(1);
         listed[listedCount++] = key;
         if (listedCount == nextTrial) {
             tryCounting();
@@ -84,39 +112,69 @@ final class KeyBag implements RankSearch.Source {
     }
 
     private void tryCounting() {
+        if (countsAsDecimals() || countsInTable()) {
+            listed = NONE;
+            listedCount = 0;
+        } else {
+            nextTrial = nextTrial < LAST_TRIAL ? COUNTED_COST * nextTrial : -1;
+        }
+    }
+
+    private boolean countsAsDecimals() {
+        if (decimals != null) {
+            return false;
+        }
+        decimals = DecimalCounts.of(floats, listed, listedCount).orElse(null);
+        return decimals != null;
+    }
+
+    private boolean countsInTable() {
         KeyCounts trial = new KeyCounts();
         int taken = 0;
         while (taken < listedCount && trial.add(listed[taken], 1, listedCount / COUNTED_COST)) {
             taken++;
         }
         if (taken < listedCount) {
-            nextTrial = nextTrial < LAST_TRIAL ? COUNTED_COST * nextTrial : -1;
-            return;
+            return false;
         }
-        listed = NONE;
-        listedCount = 0;
         if (counted == null) {
             counted = trial;
         } else {
             addCounted(trial.pairs());
         }
+        return true;
     }
 
-    /** Leaves {@link #count} to the caller. */
+    /** Leaves {@link #count} to the caller, and changes the array. */
     private void addCounted(long[] pairs) {
-        counted = counted == null ? new KeyCounts() : counted;
-        counted.reserve(pairs.length / 2);
+        int left = 0;
         for (int at = 0; at < pairs.length; at += 2) {
+            if (decimals == null || !decimals.add(pairs[at], pairs[at + 1])) {
+                pairs[left++] = pairs[at];
+                pairs[left++] = pairs[at + 1];
+            }
+        }
+        if (left > 0) {
+            counted = counted == null ? new KeyCounts() : counted;
+            counted.reserve(left / 2);
+        }
+        for (int at = 0; at < left; at += 2) {
             counted.add(pairs[at], pairs[at + 1], Long.MAX_VALUE);
         }
+    }
+
+    /** Each key that is counted in memory and after it its count; a key may stand twice. */
+    private long[] pairs() {
+        if (decimals == null) {
+            return counted == null ? NONE : counted.pairs();
+        }
+        return counted == null ? decimals.pairs() : Longs.concat(decimals.pairs(), counted.pairs());
     }
 
     /** Takes in those of the same statement. */
     void addAll(KeyBag others) {
         count += others.count - others.listedCount;
-        if (others.counted != null) {
-            addCounted(others.counted.pairs());
-        }
+        addCounted(others.pairs());
         for (int at = 0; at < others.listedCount; at++) {
             add(others.listed[at]);
         }
@@ -134,21 +192,21 @@ final class KeyBag implements RankSearch.Source {
         if (listedCount > 0) {
             addSegment(new Segment(where.append(listed, listedCount), listedCount, false), where);
         }
-        if (counted != null) {
-            long[] pairs = counted.pairs();
+        long[] pairs = pairs();
+        if (pairs.length > 0) {
             addSegment(new Segment(where.append(pairs, pairs.length), pairs.length, true), where);
         }
         listed = NONE;
         listedCount = 0;
+        decimals = null;
         counted = null;
     }
 
     @Override
     public void forEach(RankSearch.Sink sink) {
         sink.listed(listed, listedCount);
-        if (counted != null) {
-            sink.counted(counted.pairs(), 2 * counted.size());
-        }
+        long[] pairs = pairs();
+        sink.counted(pairs, pairs.length);
         long[] piece = segments.isEmpty() ? NONE : new long[PIECE];
         for (Segment segment : segments) {
             for (int from = 0; from < segment.length; from += PIECE) {
@@ -176,7 +234,7 @@ final class KeyBag implements RankSearch.Source {
         for (int at = 0; at < listedCount; at++) {
             out.writeLong(listed[at]);
         }
-        long[] pairs = counted == null ? NONE : counted.pairs();
+        long[] pairs = pairs();
         out.writeUnsigned(pairs.length / 2);
         for (int at = 0; at < pairs.length; at += 2) {
             out.writeLong(pairs[at]);
@@ -188,8 +246,8 @@ final class KeyBag implements RankSearch.Source {
      * @param from has those on disk; {@link Spill#NONE} for the bytes of another node
      * @throws MalformedException if the counts do not add up
      */
-    static KeyBag load(ByteReader in, Spill from) {
-        KeyBag bag = new KeyBag();
+    static KeyBag load(boolean floats, ByteReader in, Spill from) {
+        KeyBag bag = new KeyBag(floats);
         bag.count = in.readUnsigned();
         for (int left = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
                 left > 0;
@@ -212,9 +270,7 @@ final class KeyBag implements RankSearch.Source {
             }
             inMemory += pairs[at + 1];
         }
-        if (different > 0) {
-            bag.addCounted(pairs);
-        }
+        bag.addCounted(pairs);
         if (bag.segments.isEmpty() && inMemory != bag.count) {
             throw new MalformedException(inMemory + " values where " + bag.count + " are counted");
         }

@@ -11,11 +11,6 @@ final class KeyCounts {
 
     private int size;
 
-    /** How many different keys it has. */
-    int size() {
-        return size;
-    }
-
     long heapBytes() {
         return 2L * Long.BYTES * keys.length;
     }

@@ -34,7 +34,7 @@ final class QuantilePartial implements PartialAggregate {
 
     private KeyBag at(int slot) {
         while (bags.size() <= slot) {
-            bags.add(new KeyBag());
+            bags.add(new KeyBag(floats));
             bytes += BAG_BYTES;
         }
         return bags.get(slot);
@@ -45,9 +45,13 @@ final class QuantilePartial implements PartialAggregate {
         KeyBag bag = at(slot);
         SeriesColumns.Column column = run.columns()[columnIndex];
         bytes -= bag.heapBytes();
-        for (int row = from; row < to; row++) {
-            if (column.has(row)) {
-                bag.add(Values.ordered(floats, column.bits()[row]));
+        if (column.type() != null && column.present() == null) {
+            bag.add(column.bits(), from, to);
+        } else {
+            for (int row = from; row < to; row++) {
+                if (column.has(row)) {
+                    bag.add(column.bits(), row, row + 1);
+                }
             }
         }
         bytes += bag.heapBytes();
@@ -76,7 +80,7 @@ final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void load(int slot, ByteReader in, Spill spill) {
-        KeyBag loaded = KeyBag.load(in, spill);
+        KeyBag loaded = KeyBag.load(floats, in, spill);
         KeyBag empty = at(slot);
         bytes += loaded.heapBytes() - empty.heapBytes();
         bags.set(slot, loaded);

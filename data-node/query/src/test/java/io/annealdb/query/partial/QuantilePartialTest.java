@@ -120,6 +120,64 @@ class QuantilePartialTest {
         return merged;
     }
 
+    /** A gauge that drifts, and now and then a value that is far off or has more decimals. */
+    private static long[] gauge(Random random) {
+        double[] odd = {
+            -0.0, 1 / 3.0, 0.1 + 0.2, -1e300, 1e18, 0x1p53, 12345.678, Double.MIN_VALUE
+        };
+        double scale = Math.pow(10, random.nextInt(6));
+        int step = 1 << random.nextInt(5);
+        long units = random.nextInt(2_000) - 1_000;
+        long[] bits = new long[random.nextInt(20_000)];
+        for (int row = 0; row < bits.length; row++) {
+            units += random.nextInt(2 * step + 1) - step;
+            boolean isOdd = random.nextInt(1_500) == 0;
+            bits[row] =
+                    Double.doubleToLongBits(
+                            isOdd ? odd[random.nextInt(odd.length)] : units / scale);
+        }
+        return bits;
+    }
+
+    @Test
+    void decimalsKeepAllTheirBits() {
+        for (long seed = 0; seed < 60; seed++) {
+            Random random = new Random(seed);
+            long[][] parts = {gauge(random), gauge(random), gauge(random)};
+            double[] all =
+                    Arrays.stream(Longs.concat(parts))
+                            .mapToDouble(Double::longBitsToDouble)
+                            .sorted()
+                            .toArray();
+            KeyBag whole = new KeyBag(true);
+            for (long[] part : parts) {
+                KeyBag bag = new KeyBag(true);
+                bag.add(part, 0, part.length / 2);
+                whole.add(part, part.length / 2, part.length);
+                whole.addAll(bag);
+            }
+            int zero =
+                    Math.min(all.length - 1, (int) Arrays.stream(all).filter(v -> v < 0).count());
+            for (int place : new int[] {0, zero, random.nextInt(all.length), all.length - 1}) {
+                assertThat(Values.ordered(true, whole.keyAt(place)))
+                        .as("seed %d, place %d", seed, place)
+                        .isEqualTo(Double.doubleToLongBits(all[place]));
+            }
+        }
+    }
+
+    @Test
+    void percentagesWithTwoDecimalsTakeFourBytesForEachThatIsPossible() {
+        QuantilePartial state = new QuantilePartial(call("median", FieldType.FLOAT, 0));
+        long[] bits =
+                new Random(1)
+                        .ints(500_000, 0, 10_001)
+                        .mapToLong(n -> Double.doubleToLongBits(n / 100.0))
+                        .toArray();
+        state.add(0, run(FieldType.FLOAT, bits), 0, 0, bits.length);
+        assertThat(state.valueBytes()).isLessThan(2 * 4 * 10_001);
+    }
+
     @Test
     void valuesThatRepeatTakeNoRoomOfTheirOwn() {
         QuantilePartial state = new QuantilePartial(call("median", FieldType.INTEGER, 0));

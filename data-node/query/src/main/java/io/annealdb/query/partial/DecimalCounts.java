@@ -1,0 +1,138 @@
+package io.annealdb.query.partial;
+
+import java.util.Optional;
+
+/**
+ * How often each of some numbers has come that have few decimals and lie close together, as most
+ * gauges do: an array with a place for each number of a range. Keys are those of {@link
+ * Values#ordered}. For one thread.
+ */
+final class DecimalCounts {
+    /** Beyond it the array is larger than a processor's cache, and counting gains little. */
+    private static final int WIDTH_MAX = 1 << 17;
+
+    /** Values that must have come for each place, so that most of them repeat. */
+    private static final int VALUES_A_PLACE = 2;
+
+    private static final double[] SCALES = {1, 1e1, 1e2, 1e3, 1e4};
+
+    /** Whole numbers up to it are exact as doubles, and their differences do not overflow. */
+    private static final long UNITS_MAX = 1L << 53;
+
+    /** The units of a key that is no such number; outside of every range. */
+    private static final long NONE = Long.MIN_VALUE;
+
+    private final boolean floats;
+
+    /** A number times this is whole: its units. */
+    private final double scale;
+
+    private long least;
+    private int[] counts;
+    private long total;
+
+    private DecimalCounts(boolean floats, double scale) {
+        this.floats = floats;
+        this.scale = scale;
+    }
+
+    /** Counts keys, if all of them are such numbers and they are enough for their range. */
+    static Optional<DecimalCounts> of(boolean floats, long[] keys, int length) {
+        for (int decimals = 0; decimals < (floats ? SCALES.length : 1); decimals++) {
+            DecimalCounts counted = new DecimalCounts(floats, SCALES[decimals]);
+            if (counted.begin(keys, length)) {
+                return Optional.of(counted);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean begin(long[] keys, int length) {
+        long min = UNITS_MAX;
+        long max = -UNITS_MAX;
+        for (int at = 0; at < length; at++) {
+            long units = units(keys[at]);
+            min = Math.min(min, units);
+            max = Math.max(max, units);
+            if (units == NONE || max - min >= widthMax(length)) {
+                return false;
+            }
+        }
+        least = min;
+        counts = new int[(int) (max - min + 1)];
+        for (int at = 0; at < length; at++) {
+            add(keys[at], 1);
+        }
+        return true;
+    }
+
+    private static long widthMax(long values) {
+        return Math.min(values / VALUES_A_PLACE, WIDTH_MAX);
+    }
+
+    private long units(long key) {
+        long units = key;
+        if (floats) {
+            units = (long) Math.rint(Double.longBitsToDouble(Values.ordered(true, key)) * scale);
+        }
+        return units > -UNITS_MAX && units < UNITS_MAX && key(units) == key ? units : NONE;
+    }
+
+    private long key(long units) {
+        return floats ? Values.ordered(true, Double.doubleToRawLongBits(units / scale)) : units;
+    }
+
+    /**
+     * Counts a key, unless it is no such number or lies too far from the others.
+     *
+     * @param count above 0
+     * @return whether it was counted
+     */
+    boolean add(long key, long count) {
+        long units = units(key);
+        if (units == NONE || count > Integer.MAX_VALUE - total) {
+            return false;
+        }
+        if ((units < least || units - least >= counts.length) && !widenTo(units)) {
+            return false;
+        }
+        counts[(int) (units - least)] += (int) count;
+        total += count;
+        return true;
+    }
+
+    /** By half at least: values that drift would have it copied for each of them. */
+    private boolean widenTo(long units) {
+        long missing = units < least ? least - units : units - least - counts.length + 1;
+        long added = Math.max(missing, counts.length / 2);
+        if (counts.length + added > widthMax(total)) {
+            return false;
+        }
+        int[] wider = new int[(int) (counts.length + added)];
+        int below = units < least ? (int) added : 0;
+        System.arraycopy(counts, 0, wider, below, counts.length);
+        counts = wider;
+        least -= below;
+        return true;
+    }
+
+    long heapBytes() {
+        return (long) Integer.BYTES * counts.length;
+    }
+
+    /** Each key that has come and after it its count. */
+    long[] pairs() {
+        int different = 0;
+        for (int count : counts) {
+            different += count > 0 ? 1 : 0;
+        }
+        long[] pairs = new long[2 * different];
+        for (int place = 0, next = 0; next < pairs.length; place++) {
+            if (counts[place] > 0) {
+                pairs[next++] = key(least + place);
+                pairs[next++] = counts[place];
+            }
+        }
+        return pairs;
+    }
+}

@@ -2,6 +2,7 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.Decimals;
 import io.annealdb.points.codec.MalformedException;
 
 /**
@@ -118,7 +119,7 @@ final class DecimalFloats {
     }
 
     private static long decimalBits(long mantissa, double divisor) {
-        return Double.doubleToRawLongBits((double) mantissa / divisor);
+        return Double.doubleToRawLongBits(Decimals.quotient(mantissa, divisor));
     }
 
     /** Returns how many are exceptions, or -1 if there are too many. */

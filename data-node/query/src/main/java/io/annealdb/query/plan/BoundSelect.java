@@ -142,6 +142,23 @@ public record BoundSelect(
         return Set.copyOf(tags);
     }
 
+    /** Those of the names around that it has only because its top() or bottom() names a tag. */
+    public Set<String> impliedColumns() {
+        List<String> named = new ArrayList<>(namesAround);
+        Set<String> implied = new HashSet<>();
+        for (SelectStatement.Field field : select.fields()) {
+            if (field.expression() instanceof Expr.Call call) {
+                for (Expr tag : FieldExpansion.tagsOfTop(call)) {
+                    if (tag instanceof Expr.VarRef ref && named.remove(ref.name())) {
+                        implied.add(ref.name());
+                    }
+                }
+            }
+        }
+        named.forEach(implied::remove);
+        return implied;
+    }
+
     /**
      * The same over less time.
      *

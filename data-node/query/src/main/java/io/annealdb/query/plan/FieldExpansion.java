@@ -76,7 +76,7 @@ final class FieldExpansion {
         }
     }
 
-    private static List<Expr> tagsOfTop(Expr.Call call) {
+    static List<Expr> tagsOfTop(Expr.Call call) {
         return Functions.isTopOrBottom(call.name())
                 ? call.arguments().subList(1, call.arguments().size() - 1)
                 : List.of();
@@ -86,10 +86,13 @@ final class FieldExpansion {
     private List<Expr.VarRef> columns(Expr pattern) {
         Predicate<String> picked = picked(pattern);
         List<Expr.VarRef> refs = new ArrayList<>();
-        schema.fields()
-                .keySet()
-                .forEach(name -> refs.add(new Expr.VarRef(name, DataType.ANY_FIELD)));
-        schema.emptyColumns().forEach(name -> refs.add(new Expr.VarRef(name)));
+        schema.listedFields()
+                .forEach(
+                        name ->
+                                refs.add(
+                                        schema.fields().containsKey(name)
+                                                ? new Expr.VarRef(name, DataType.ANY_FIELD)
+                                                : new Expr.VarRef(name)));
         boolean tagsToo =
                 !refs.isEmpty()
                         && select.dimensions().stream().allMatch(d -> d instanceof Expr.VarRef);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The fields and tags of all sources of a statement together, and the types in which some of these
@@ -17,23 +18,19 @@ public final class Schema {
     private final Set<String> shownAsStored;
     private final Supplier<SortedSet<String>> tagLookup;
     private final boolean tagsHaveRows;
-    private final Set<String> shownTags;
-    private final Set<String> emptyColumns;
+    private final SubqueryColumns subqueryColumns;
     private SortedSet<String> tags;
 
     /**
      * @param fields with the type of each that reads take
      * @param tagsHaveRows whether a row may have tags alone: that of a subquery may, of shards not
-     * @param shownTags the fields that are columns of a subquery which show a tag
-     * @param emptyColumns names of a subquery's columns that have no value anywhere
      */
     public Schema(
             Map<String, FieldType> fields,
             Supplier<SortedSet<String>> tagLookup,
             boolean tagsHaveRows,
-            Set<String> shownTags,
-            Set<String> emptyColumns) {
-        this(fields, fields, Set.of(), tagLookup, tagsHaveRows, shownTags, emptyColumns);
+            SubqueryColumns subqueryColumns) {
+        this(fields, fields, Set.of(), tagLookup, tagsHaveRows, subqueryColumns);
     }
 
     private Schema(
@@ -42,15 +39,13 @@ public final class Schema {
             Set<String> shownAsStored,
             Supplier<SortedSet<String>> tagLookup,
             boolean tagsHaveRows,
-            Set<String> shownTags,
-            Set<String> emptyColumns) {
+            SubqueryColumns subqueryColumns) {
         this.fields = Map.copyOf(fields);
         this.types = Map.copyOf(types);
         this.shownAsStored = Set.copyOf(shownAsStored);
         this.tagLookup = tagLookup;
         this.tagsHaveRows = tagsHaveRows;
-        this.shownTags = Set.copyOf(shownTags);
-        this.emptyColumns = Set.copyOf(emptyColumns);
+        this.subqueryColumns = subqueryColumns;
     }
 
     /**
@@ -62,7 +57,7 @@ public final class Schema {
     public Schema readAs(Map<String, FieldType> own, Set<String> asStored) {
         Map<String, FieldType> all = new HashMap<>(fields);
         all.putAll(own);
-        return new Schema(fields, all, asStored, this::tags, tagsHaveRows, shownTags, emptyColumns);
+        return new Schema(fields, all, asStored, this::tags, tagsHaveRows, subqueryColumns);
     }
 
     public boolean tagsHaveRows() {
@@ -71,12 +66,13 @@ public final class Schema {
 
     /** Whether a field only shows a tag: wildcards then take it for one. */
     boolean showsTag(String field) {
-        return shownTags.contains(field);
+        return subqueryColumns.shownTags().contains(field);
     }
 
-    /** Columns that a wildcard shows all the same; functions pass them over. */
-    Set<String> emptyColumns() {
-        return emptyColumns;
+    /** The fields and columns that a wildcard shows. */
+    Stream<String> listedFields() {
+        return Stream.concat(fields.keySet().stream(), subqueryColumns.empty().stream())
+                .filter(name -> !subqueryColumns.implied().contains(name));
     }
 
     /** Of all sources; in the first type that any has. */

@@ -28,8 +28,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -161,8 +159,7 @@ public final class SelectStart {
                         fields,
                         () -> tags == null ? FoundMeasurement.tags(found, shards) : tags,
                         !subqueries.isEmpty(),
-                        names(subqueries, SubquerySource::shownTags),
-                        emptyColumns(subqueries, fields.keySet()));
+                        SubquerySource.columns(subqueries, found));
         boolean copies = statement.into() != null && statement.into().name().isEmpty();
         return new SelectPlan(
                 new TypedParts(select, schema, within, copies, budget).of(found, context::note),
@@ -185,19 +182,6 @@ public final class SelectStart {
                                 each ->
                                         each instanceof Expr.Wildcard
                                                 || each instanceof Expr.Regex);
-    }
-
-    private static Set<String> emptyColumns(List<SubquerySource> subqueries, Set<String> fields) {
-        Set<String> names = names(subqueries, SubquerySource::emptyColumns);
-        names.removeAll(fields);
-        return names;
-    }
-
-    private static Set<String> names(
-            List<SubquerySource> subqueries, Function<SubquerySource, Set<String>> ofEach) {
-        return subqueries.stream()
-                .flatMap(subquery -> ofEach.apply(subquery).stream())
-                .collect(Collectors.toSet());
     }
 
     /** The shards of the time that a statement reads, each opened when it is first asked for. */

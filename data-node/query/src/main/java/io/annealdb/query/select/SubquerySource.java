@@ -8,6 +8,8 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.SubqueryColumns;
 import io.annealdb.query.rows.FoundMeasurement;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.PickedRuns;
@@ -69,13 +71,37 @@ final class SubquerySource implements SeriesSource {
                 null);
     }
 
-    /** Its columns that only show a tag. */
-    Set<String> shownTags() {
-        return plan.bound().shownTags();
+    /**
+     * @param found all that the statement around them reads
+     */
+    static SubqueryColumns columns(List<SubquerySource> subqueries, List<FoundMeasurement> found) {
+        if (subqueries.isEmpty()) {
+            return SubqueryColumns.NONE;
+        }
+        Set<String> shownTags = new HashSet<>();
+        Set<String> empty = new HashSet<>();
+        Set<String> implied = new HashSet<>();
+        Set<String> named = new HashSet<>();
+        for (SubquerySource subquery : subqueries) {
+            BoundSelect bound = subquery.plan.bound();
+            Set<String> ofTop = bound.impliedColumns();
+            shownTags.addAll(bound.shownTags());
+            empty.addAll(subquery.emptyColumns());
+            implied.addAll(ofTop);
+            bound.namesAround().stream().filter(name -> !ofTop.contains(name)).forEach(named::add);
+        }
+        for (FoundMeasurement measurement : found) {
+            empty.removeAll(measurement.fields().keySet());
+            if (measurement.shards() != null) {
+                named.addAll(measurement.fields().keySet());
+            }
+        }
+        implied.removeAll(named);
+        return new SubqueryColumns(shownTags, empty, implied);
     }
 
     /** Its columns that no shard has a value for. */
-    Set<String> emptyColumns() {
+    private Set<String> emptyColumns() {
         Set<String> names = new HashSet<>(plan.bound().namesAround());
         plan.parts().forEach(part -> names.removeAll(types(part.bound().outputTypes()).keySet()));
         return names;

@@ -12,6 +12,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
+import io.annealdb.query.plan.SubqueryColumns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -53,7 +54,7 @@ class GroupHeadsTest {
         CompiledSelect select = TimesSource.compiled(statement);
         Schema schema =
                 new Schema(
-                        TimesSource.FIELDS, () -> new TreeSet<>(TAGS), false, Set.of(), Set.of());
+                        TimesSource.FIELDS, () -> new TreeSet<>(TAGS), false, SubqueryColumns.NONE);
         return new GroupHeads(
                 List.of(TimesSource.read(sources, select)),
                 BoundSelect.bind(select, schema),

@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.codec.Decimals;
 import java.util.Optional;
 
 /**
@@ -11,8 +12,8 @@ final class DecimalCounts {
     /** Beyond it the array is larger than a processor's cache, and counting gains little. */
     private static final int WIDTH_MAX = 1 << 17;
 
-    /** Values that must have come for each place, so that most of them repeat. */
-    private static final int VALUES_A_PLACE = 2;
+    /** So many places take as much room as a value in a list. */
+    private static final int PLACES_A_VALUE = Long.BYTES / Integer.BYTES;
 
     private static final double[] SCALES = {1, 1e1, 1e2, 1e3, 1e4};
 
@@ -36,7 +37,7 @@ final class DecimalCounts {
         this.scale = scale;
     }
 
-    /** Counts keys, if all of them are such numbers and they are enough for their range. */
+    /** Counts keys, if all of them are such numbers and that takes no more room. */
     static Optional<DecimalCounts> of(boolean floats, long[] keys, int length) {
         for (int decimals = 0; decimals < (floats ? SCALES.length : 1); decimals++) {
             DecimalCounts counted = new DecimalCounts(floats, SCALES[decimals]);
@@ -51,7 +52,7 @@ final class DecimalCounts {
         long min = UNITS_MAX;
         long max = -UNITS_MAX;
         for (int at = 0; at < length; at++) {
-            long units = units(keys[at]);
+            long units = units(Values.ordered(floats, keys[at]));
             min = Math.min(min, units);
             max = Math.max(max, units);
             if (units == NONE || max - min >= widthMax(length)) {
@@ -67,19 +68,40 @@ final class DecimalCounts {
     }
 
     private static long widthMax(long values) {
-        return Math.min(values / VALUES_A_PLACE, WIDTH_MAX);
+        return Math.min(values * PLACES_A_VALUE, WIDTH_MAX);
     }
 
-    private long units(long key) {
-        long units = key;
-        if (floats) {
-            units = (long) Math.rint(Double.longBitsToDouble(Values.ordered(true, key)) * scale);
+    /** Of a value as a column has it. */
+    private long units(long bits) {
+        long units = floats ? (long) Math.rint(Double.longBitsToDouble(bits) * scale) : bits;
+        return units > -UNITS_MAX && units < UNITS_MAX && bits(units) == bits ? units : NONE;
+    }
+
+    private long bits(long units) {
+        return floats ? Double.doubleToRawLongBits(Decimals.quotient(units, scale)) : units;
+    }
+
+    /**
+     * Counts the values of some rows, as long as they are in the range that it has.
+     *
+     * @return the first row that was not counted
+     */
+    int add(long[] bits, int from, int to) {
+        int end = (int) Math.min(to, from + (Integer.MAX_VALUE - total));
+        int row = from;
+        for (; row < end; row++) {
+            long units = units(bits[row]);
+            if (!isInRange(units)) {
+                break;
+            }
+            counts[(int) (units - least)]++;
         }
-        return units > -UNITS_MAX && units < UNITS_MAX && key(units) == key ? units : NONE;
+        total += row - from;
+        return row;
     }
 
-    private long key(long units) {
-        return floats ? Values.ordered(true, Double.doubleToRawLongBits(units / scale)) : units;
+    private boolean isInRange(long units) {
+        return units >= least && units < least + counts.length;
     }
 
     /**
@@ -89,11 +111,11 @@ final class DecimalCounts {
      * @return whether it was counted
      */
     boolean add(long key, long count) {
-        long units = units(key);
+        long units = units(Values.ordered(floats, key));
         if (units == NONE || count > Integer.MAX_VALUE - total) {
             return false;
         }
-        if ((units < least || units - least >= counts.length) && !widenTo(units)) {
+        if (!isInRange(units) && !widenTo(units)) {
             return false;
         }
         counts[(int) (units - least)] += (int) count;
@@ -129,7 +151,7 @@ final class DecimalCounts {
         long[] pairs = new long[2 * different];
         for (int place = 0, next = 0; next < pairs.length; place++) {
             if (counts[place] > 0) {
-                pairs[next++] = key(least + place);
+                pairs[next++] = Values.ordered(floats, bits(least + place));
                 pairs[next++] = counts[place];
             }
         }

@@ -80,13 +80,23 @@ final class KeyBag implements RankSearch.Source {
                             ? Math.min(to - from, nextTrial - listedCount)
                             : to - from);
         }
-        for (int row = from; row < to; row++) {
-            add(Values.ordered(floats, bits[row]));
+        int row = from;
+        while (row < to) {
+            int next = decimals == null ? row : decimals.add(bits, row, to);
+            count += next - row;
+            if (next < to) {
+                add(Values.ordered(floats, bits[next]));
+            }
+            row = next + 1;
         }
     }
 
     private void add(long key) {
         count++;
+        keep(key);
+    }
+
+    private void keep(long key) {
         if ((decimals == null || !decimals.add(key, 1))
                 && (counted == null || !counted.add(key, 1, countedMax()))) {
             list(key);
@@ -140,7 +150,8 @@ final class KeyBag implements RankSearch.Source {
         if (counted == null) {
             counted = trial;
         } else {
-            addCounted(trial.pairs());
+            long[] pairs = trial.pairs();
+            putInTable(pairs, pairs.length);
         }
         return true;
     }
@@ -148,18 +159,34 @@ final class KeyBag implements RankSearch.Source {
     /** Leaves {@link #count} to the caller, and changes the array. */
     private void addCounted(long[] pairs) {
         int left = 0;
+        long values = 0;
         for (int at = 0; at < pairs.length; at += 2) {
             if (decimals == null || !decimals.add(pairs[at], pairs[at + 1])) {
+                values += pairs[at + 1];
                 pairs[left++] = pairs[at];
                 pairs[left++] = pairs[at + 1];
             }
         }
-        if (left > 0) {
-            counted = counted == null ? new KeyCounts() : counted;
-            counted.reserve(left / 2);
+        if (values > (long) COUNTED_COST * (left / 2)) {
+            putInTable(pairs, left);
+        } else {
+            listEach(pairs, left);
         }
-        for (int at = 0; at < left; at += 2) {
+    }
+
+    private void putInTable(long[] pairs, int length) {
+        counted = counted == null ? new KeyCounts() : counted;
+        counted.reserve(length / 2);
+        for (int at = 0; at < length; at += 2) {
             counted.add(pairs[at], pairs[at + 1], Long.MAX_VALUE);
+        }
+    }
+
+    private void listEach(long[] pairs, int length) {
+        for (int at = 0; at < length; at += 2) {
+            for (long left = pairs[at + 1]; left > 0; left--) {
+                keep(pairs[at]);
+            }
         }
     }
 
@@ -265,7 +292,7 @@ final class KeyBag implements RankSearch.Source {
         for (int at = 0; at < pairs.length; at += 2) {
             pairs[at] = in.readLong();
             pairs[at + 1] = in.readUnsigned();
-            if (pairs[at + 1] <= 0) {
+            if (pairs[at + 1] <= 0 || pairs[at + 1] > bag.count - inMemory) {
                 throw new MalformedException("a value that has come " + pairs[at + 1] + " times");
             }
             inMemory += pairs[at + 1];

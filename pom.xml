@@ -52,6 +52,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <hpack.version>1.0.2</hpack.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -145,6 +146,7 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId><version>${bcrypt.version}</version></dependency>
+      <dependency><groupId>com.twitter</groupId><artifactId>hpack</artifactId><version>${hpack.version}</version></dependency>
       <dependency><groupId>ch.randelshofer</groupId><artifactId>fastdoubleparser</artifactId><version>${fastdoubleparser.version}</version></dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>

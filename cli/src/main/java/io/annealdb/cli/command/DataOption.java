@@ -33,6 +33,6 @@ final class DataOption {
         if (meta.isGiven()) {
             throw CommandFailure.wrongUsage("give --meta or --data, not both.");
         }
-        return ClusterConnection.throughData(context, meta.caller(), given);
+        return ClusterConnection.throughData(meta.caller(), given);
     }
 }

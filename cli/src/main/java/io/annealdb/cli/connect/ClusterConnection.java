@@ -12,6 +12,7 @@ import io.annealdb.proto.PeerReply;
 import io.annealdb.proto.StatusReply;
 import io.annealdb.wire.Channels;
 import io.annealdb.wire.TransportSecurity;
+import io.annealdb.wire.tls.ClusterTls;
 import io.annealdb.wire.tls.TlsSettings;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -68,16 +70,15 @@ public final class ClusterConnection implements Closeable {
 
     private static ClusterConnection throughMeta(
             CommandContext context, Caller caller, List<HostPort> addresses, String advice) {
-        Channels channels = channels(context, caller);
+        Channels channels = channels(caller);
         return new ClusterConnection(
                 channels,
                 Optional.of(new MetaNodes(channels, addresses, context.clock(), advice)),
                 List.of());
     }
 
-    public static ClusterConnection throughData(
-            CommandContext context, Caller caller, List<HostPort> addresses) {
-        return new ClusterConnection(channels(context, caller), Optional.empty(), addresses);
+    public static ClusterConnection throughData(Caller caller, List<HostPort> addresses) {
+        return new ClusterConnection(channels(caller), Optional.empty(), addresses);
     }
 
     /**
@@ -93,7 +94,11 @@ public final class ClusterConnection implements Closeable {
             String authorization,
             List<HostPort> metaNodes)
             throws IOException {
-        Channels channels = channels(context, TransportSecurity.of(tls), authorization);
+        Channels channels =
+                new Channels(
+                        TransportSecurity.of(tls),
+                        new CommandIdentity(authorization),
+                        ClusterConnection::requestId);
         MetaNodes meta =
                 new MetaNodes(
                         channels,
@@ -103,21 +108,23 @@ public final class ClusterConnection implements Closeable {
         return new ClusterConnection(channels, Optional.of(meta), List.of());
     }
 
-    private static Channels channels(CommandContext context, Caller caller) {
-        return channels(context, security(caller.tls()), caller.authorization());
-    }
-
-    private static Channels channels(
-            CommandContext context, TransportSecurity security, String authorization) {
+    private static Channels channels(Caller caller) {
         return new Channels(
-                security,
-                new CommandIdentity(authorization),
-                () -> Long.toHexString(context.random().nextLong()));
+                tls(caller.tls()),
+                new CommandIdentity(caller.authorization()),
+                ClusterConnection::requestId);
     }
 
-    private static TransportSecurity security(Optional<Path> tls) {
+    /** It only ties lines of logs together, so it may be guessed. */
+    private static String requestId() {
+        return Long.toHexString(ThreadLocalRandom.current().nextLong());
+    }
+
+    private static Optional<ClusterTls> tls(Optional<Path> folder) {
         try {
-            return TransportSecurity.of(tls.map(TlsSettings::operator));
+            return folder.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ClusterTls.open(TlsSettings.operator(folder.get())));
         } catch (IOException e) {
             throw CommandFailure.wrongUsage(
                     "--tls: "

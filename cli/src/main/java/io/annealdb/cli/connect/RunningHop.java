@@ -4,7 +4,7 @@ import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.HopOrder;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.wire.ReplyQueue;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class RunningHop {
     /**
      * @param silenceMax how long the source may say nothing
      */
-    RunningHop(ManagedChannel source, HopOrder order, Duration silenceMax) {
+    RunningHop(Channel source, HopOrder order, Duration silenceMax) {
         this.silenceMax = silenceMax;
         replies.open(() -> DataNodeGrpc.newStub(source).runHop(order, replies));
     }

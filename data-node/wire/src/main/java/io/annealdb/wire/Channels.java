@@ -1,13 +1,24 @@
 package io.annealdb.wire;
 
+import com.google.common.base.Suppliers;
+import io.annealdb.wire.light.LightChannel;
+import io.annealdb.wire.tls.ClusterTls;
+import io.annealdb.wire.tls.SocketTls;
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.Closeable;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** One connection to each address, opened when first needed. Any thread may use it. */
@@ -15,17 +26,49 @@ public final class Channels implements Closeable {
     /** Long enough for a connection to a peer that is back; short against a call's deadline. */
     private static final long RECONNECT_MILLIS_MAX = 200;
 
-    private final TransportSecurity security;
-    private final EnvelopeClientInterceptor envelopes;
+    private final Supplier<ChannelCredentials> credentials;
+    private final List<ClientInterceptor> interceptors;
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
+
+    /** Of a command alone, by address; null for a node. */
+    private final Function<String, Channel> light;
 
     /**
      * @param requestIds a fresh id for each call that has none yet
      */
     public Channels(TransportSecurity security, Identity identity, Supplier<String> requestIds) {
-        this.security = security;
-        this.envelopes = new EnvelopeClientInterceptor(identity, requestIds);
+        this.credentials = security::client;
+        this.interceptors = interceptors(identity, requestIds);
+        this.light = null;
         security.tls().ifPresent(tls -> tls.onRenewal(this::renew));
+    }
+
+    /**
+     * For a command, which mostly asks little and ends: its first calls go by a {@link
+     * LightChannel}.
+     *
+     * @param tls empty: in clear
+     */
+    public Channels(Optional<ClusterTls> tls, Identity identity, Supplier<String> requestIds) {
+        this.credentials = Suppliers.memoize(() -> TransportSecurity.client(tls));
+        this.interceptors = interceptors(identity, requestIds);
+        Optional<SocketTls> sockets = tls.map(own -> new SocketTls(own, "gRPC"));
+        Map<String, Channel> opened = new ConcurrentHashMap<>();
+        Function<String, Channel> open =
+                address ->
+                        new LightChannel(
+                                address,
+                                sockets,
+                                WireServer.MESSAGE_BYTES_MAX,
+                                () -> awaited(address));
+        this.light = address -> opened.computeIfAbsent(address, open);
+    }
+
+    private static List<ClientInterceptor> interceptors(
+            Identity identity, Supplier<String> requestIds) {
+        return List.of(
+                new EnvelopeClientInterceptor(identity, requestIds),
+                new HandshakeClientInterceptor());
     }
 
     /** The next calls go over new connections; those under way end on the old ones. */
@@ -40,16 +83,26 @@ public final class Channels implements Closeable {
      *
      * @param address {@code host:port}
      */
-    public ManagedChannel to(String address) {
-        ManagedChannel channel = at(address);
+    public Channel to(String address) {
+        return ClientInterceptors.intercept(
+                light == null ? awaited(address) : light.apply(address), interceptors);
+    }
+
+    /** As {@link #to}, for a thread that may not wait: a call to a lost peer fails at once. */
+    public Channel at(String address) {
+        return ClientInterceptors.intercept(
+                light == null ? retried(address) : light.apply(address), interceptors);
+    }
+
+    private Channel awaited(String address) {
+        ManagedChannel channel = retried(address);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             awaitChange(channel);
         }
         return channel;
     }
 
-    /** As {@link #to}, for a thread that may not wait: a call to a lost peer fails at once. */
-    public ManagedChannel at(String address) {
+    private ManagedChannel retried(String address) {
         ManagedChannel channel = byAddress.computeIfAbsent(address, this::open);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.resetConnectBackoff();
@@ -68,12 +121,14 @@ public final class Channels implements Closeable {
     }
 
     private ManagedChannel open(String address) {
-        return NettyChannelBuilder.forTarget("dns:///" + address, security.client())
+        // A URI's path has no brackets, and so no IPv6 address, unless they are escaped.
+        String target =
+                "dns:///" + address.replace("%", "%25").replace("[", "%5B").replace("]", "%5D");
+        return NettyChannelBuilder.forTarget(target, credentials.get())
                 .maxInboundMessageSize(WireServer.MESSAGE_BYTES_MAX)
                 // A peer that was away is tried again soon: a hint queue waits for it.
                 .keepAliveTime(20, TimeUnit.SECONDS)
                 .keepAliveTimeout(5, TimeUnit.SECONDS)
-                .intercept(envelopes, new HandshakeClientInterceptor())
                 .build();
     }
 

@@ -10,6 +10,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -25,6 +26,15 @@ public record TransportSecurity(
                 InsecureServerCredentials.create(),
                 InsecureChannelCredentials.create(),
                 Optional.empty());
+    }
+
+    /** Those of a caller alone. */
+    static ChannelCredentials client(Optional<ClusterTls> tls) {
+        try {
+            return tls.isEmpty() ? InsecureChannelCredentials.create() : GrpcTls.client(tls.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** For a node, which runs longer than its certificates are valid. */

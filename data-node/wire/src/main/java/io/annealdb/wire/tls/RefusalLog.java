@@ -1,10 +1,12 @@
 package io.annealdb.wire.tls;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,11 +19,15 @@ public final class RefusalLog {
     private static final int REMEMBERED_MAX = 1_000;
 
     private final String port;
-    private final Cache<String, Boolean> said =
-            CacheBuilder.newBuilder()
-                    .maximumSize(REMEMBERED_MAX)
-                    .expireAfterWrite(Duration.ofMinutes(1))
-                    .build();
+
+    /** Made at the first refusal: most commands see none. */
+    private final Supplier<Cache<String, Boolean>> said =
+            Suppliers.memoize(
+                    () ->
+                            CacheBuilder.newBuilder()
+                                    .maximumSize(REMEMBERED_MAX)
+                                    .expireAfterWrite(Duration.ofMinutes(1))
+                                    .build());
 
     /**
      * @param port what the connections are for, in words
@@ -53,7 +59,7 @@ public final class RefusalLog {
     }
 
     private boolean isNew(String who, String why) {
-        return said.asMap().putIfAbsent(who + " " + why, true) == null;
+        return said.get().asMap().putIfAbsent(who + " " + why, true) == null;
     }
 
     private static String host(SocketAddress who) {

@@ -35,9 +35,11 @@ public final class SocketTls {
     /**
      * The caller's side.
      *
+     * @param protocols that it offers to speak (ALPN)
      * @throws IOException if the node is none of the cluster
      */
-    public Socket calling(Socket connected, InetSocketAddress node) throws IOException {
+    public Socket calling(Socket connected, InetSocketAddress node, String... protocols)
+            throws IOException {
         SSLSocket secured =
                 (SSLSocket)
                         tls.context()
@@ -46,6 +48,7 @@ public final class SocketTls {
                                         connected, node.getHostString(), node.getPort(), true);
         SSLParameters parameters = parameters(secured);
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setApplicationProtocols(protocols);
         secured.setSSLParameters(parameters);
         secured.startHandshake();
         opened(secured);

@@ -45,7 +45,7 @@ import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.wire.Channels;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -174,7 +174,7 @@ final class GrpcPeer implements Peer {
         return address;
     }
 
-    ManagedChannel channel() {
+    Channel channel() {
         return channels.to(address());
     }
 

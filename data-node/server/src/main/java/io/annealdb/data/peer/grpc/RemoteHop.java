@@ -8,7 +8,7 @@ import io.annealdb.proto.HopOrder;
 import io.annealdb.proto.HopPhaseProto;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.wire.ReplyQueue;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class RemoteHop {
     /**
      * @param silenceMax how long the source may say nothing
      */
-    RemoteHop(NodeId source, ManagedChannel channel, HopOrder order, Duration silenceMax) {
+    RemoteHop(NodeId source, Channel channel, HopOrder order, Duration silenceMax) {
         this.source = source;
         this.silenceMax = silenceMax;
         replies.open(() -> DataNodeGrpc.newStub(channel).runHop(order, replies));

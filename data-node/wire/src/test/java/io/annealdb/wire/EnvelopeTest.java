@@ -2,6 +2,7 @@ package io.annealdb.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.annealdb.proto.Envelope;
 import io.annealdb.proto.ImageProto;
@@ -12,8 +13,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +88,31 @@ class EnvelopeTest {
         caller.protocol = Identity.PROTOCOL_VERSION + 1;
 
         assertThatThrownBy(() -> callFrom(caller)).hasMessageContaining("protocol version");
+    }
+
+    @Test
+    void anIpv6AddressIsReachedByNodesAndCommands() throws IOException {
+        InetAddress loopback = InetAddress.getByName("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "this machine has no IPv6");
+        Recorder caller = new Recorder("cluster-a", 1, 1);
+        channels = new Channels(TransportSecurity.plaintext(), caller, () -> "r");
+
+        try (WireServer other =
+                        WireServer.start(
+                                new InetSocketAddress(loopback, 0),
+                                TransportSecurity.plaintext(),
+                                server,
+                                Runnable::run,
+                                List.of(new AnsweringMeta()));
+                Channels ofCommand = new Channels(Optional.empty(), caller, () -> "r")) {
+            for (Channels each : List.of(channels, ofCommand)) {
+                MetaGrpc.newBlockingStub(each.to("[::1]:" + other.port()))
+                        .withDeadlineAfter(20, TimeUnit.SECONDS)
+                        .image(ImageRequest.getDefaultInstance());
+            }
+        }
+
+        assertThat(caller.heard).extracting(Envelope::getClock).containsExactly(7L, 7L);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.annealdb.data.node;
 
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import io.annealdb.wire.HostName;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +35,16 @@ final class Addresses {
                 address == null || address.isAnyLocalAddress()
                         ? HostName.own()
                         : bound.getHostString();
-        return host + ":" + bound.getPort();
+        return joined(host, bound.getPort());
+    }
+
+    /** {@code host:port}; an IPv6 address gets brackets, and its shortest form. */
+    static String joined(String host, int port) {
+        String shortest =
+                InetAddresses.isInetAddress(host)
+                        ? InetAddresses.toAddrString(InetAddresses.forString(host))
+                        : host;
+        return HostAndPort.fromParts(shortest, port).toString();
     }
 
     /** The host of {@code host:port}; an IPv6 address loses its brackets. */

@@ -170,7 +170,7 @@ public final class DataNode implements Closeable {
                         meta,
                         rpcAddress,
                         Addresses.advertised(config.node().httpAdvertise(), http),
-                        gossip.enabled() ? swimHost + ":" + swim.getPort() : "");
+                        gossip.enabled() ? Addresses.joined(swimHost, swim.getPort()) : "");
         parts =
                 DataNodeParts.open(
                         around,

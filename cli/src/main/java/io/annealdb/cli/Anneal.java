@@ -1,5 +1,6 @@
 package io.annealdb.cli;
 
+import com.google.common.base.Suppliers;
 import io.annealdb.cli.command.RootCommand;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.terminal.Terminal;
@@ -9,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** The {@code anneal} command: wires the world to {@link RootCommand} and exits with its code. */
 public final class Anneal {
@@ -26,10 +29,16 @@ public final class Anneal {
                         System.in,
                         System.getenv(),
                         InstantSource.system(),
-                        new SecureRandom());
+                        secureRandom());
         int exitCode = RootCommand.run(context, arguments);
         System.out.flush();
         System.exit(exitCode);
+    }
+
+    /** Set up when it is first needed: most commands need none. */
+    private static RandomGenerator secureRandom() {
+        Supplier<SecureRandom> random = Suppliers.memoize(SecureRandom::new);
+        return () -> random.get().nextLong();
     }
 
     /** Tables and bars need more than ASCII, whatever the locale says. */

@@ -1,14 +1,20 @@
 package io.annealdb.cli.command;
 
+import io.annealdb.cli.connect.Caller;
+import io.annealdb.cli.connect.ClusterConnection;
+import io.annealdb.cli.connect.HostPort;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.dev.Rehearsal;
 import io.annealdb.cli.terminal.Terminal;
+import io.annealdb.wire.light.LightChannel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,13 +40,18 @@ final class RehearseCommand implements Callable<Integer> {
                     List.of("shards"),
                     List.of("hints"),
                     List.of("debts"),
+                    List.of("repair", "start", "--wait"),
                     List.of("repair", "list"),
-                    List.of("check"));
+                    List.of("check"),
+                    List.of("status"));
 
     private final CommandContext context;
 
     @Option(names = "--meta", hidden = true, description = "Runs the commands alone, here.")
     private Optional<String> meta = Optional.empty();
+
+    @Option(names = "--tls", hidden = true, description = "Of those commands.")
+    private Path tls;
 
     RehearseCommand(CommandContext context) {
         this.context = context;
@@ -49,21 +60,21 @@ final class RehearseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (meta.isPresent()) {
-            runCommands(meta.get());
+            runCommands(meta.get(), tls);
         } else {
             Rehearsal.run(context, this::startCommands);
         }
         return ExitCode.DONE;
     }
 
-    private void startCommands(String address) throws IOException {
+    private void startCommands(String address, Path certificates) throws IOException {
         String jvm = context.environment().getOrDefault(COMMANDS_JVM, "");
         if (jvm.isEmpty()) {
-            runCommands(address);
+            runCommands(address, certificates);
             return;
         }
         List<String> line = new ArrayList<>(jvm.lines().toList());
-        line.addAll(List.of("rehearse", "--meta", address));
+        line.addAll(List.of("rehearse", "--meta", address, "--tls", certificates.toString()));
         Process process = new ProcessBuilder(line).inheritIO().start();
         try {
             int exitCode = process.waitFor();
@@ -77,23 +88,36 @@ final class RehearseCommand implements Callable<Integer> {
         }
     }
 
-    private void runCommands(String address) {
+    private void runCommands(String address, Path certificates) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         CommandContext quiet =
                 new CommandContext(
                         new Terminal(nowhere, nowhere, false, false, 0, 0, ""),
                         context.input(),
-                        context.environment(),
+                        Map.of("ANNEAL_META", address),
                         context.clock(),
                         context.random());
         RootCommand.run(quiet, "--version");
         RootCommand.run(quiet, "help");
         for (List<String> command : COMMANDS) {
             List<String> asking = new ArrayList<>(command);
-            asking.addAll(List.of("--meta", address));
             RootCommand.run(quiet, asking.toArray(String[]::new));
-            asking.addAll(List.of("-o", "json"));
+            asking.addAll(List.of("--meta", address, "-o", "json"));
             RootCommand.run(quiet, asking.toArray(String[]::new));
+        }
+        RootCommand.run(quiet, "status", "--tls", certificates.toString());
+        askOften(quiet, address, Optional.empty());
+        askOften(quiet, address, Optional.of(certificates));
+    }
+
+    /** So many calls load gRPC's own transport, which longer commands need. */
+    private static void askOften(CommandContext context, String address, Optional<Path> tls) {
+        List<HostPort> metaNodes = List.of(HostPort.parse(address));
+        try (ClusterConnection connection =
+                ClusterConnection.throughMeta(context, new Caller(tls, ""), metaNodes)) {
+            for (int call = 0; call <= LightChannel.CALLS_MAX; call++) {
+                connection.meta().status();
+            }
         }
     }
 }

@@ -105,6 +105,9 @@ public final class RootCommand {
     }
 
     private static CommandLine alone(CommandContext context) {
+        // picocli would open every jar in search of Groovy, and load types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
         return new CommandLine(new RootCommand(), new CommandFactory(context));
     }
 

@@ -22,22 +22,24 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Runs a node of each kind for a moment, in a folder that is removed afterwards: first new, with
- * writes, queries and an operator's commands, then again on what they have left. The classes that
- * this loads are the ones that the launcher archives.
+ * Runs a small cluster for a moment, in a folder that is removed afterwards: first new, with writes
+ * and queries, then again on what they have left, with TLS and an operator's commands. The classes
+ * that this loads are the ones that the launcher archives.
  */
 public final class Rehearsal {
     /** What an operator runs in between. */
     @FunctionalInterface
     public interface Commands {
         /**
-         * @param meta the address of a meta node
+         * @param meta the address of a meta node, which takes calls in clear too
+         * @param certificates the folder with an operator's
          */
-        void run(String meta) throws IOException;
+        void run(String meta, Path certificates) throws IOException;
     }
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int LINES = 20;
+    private static final Map<String, String> BOTH_MODES = Map.of("tls.mode", "both");
 
     private final CommandContext context;
     private final DevFolder folder;
@@ -75,34 +77,39 @@ public final class Rehearsal {
         FreePorts free = new FreePorts(context.random(), ports.all());
         ports.set("meta-1", "operator", free.next());
         ports.set("data-1", "http", free.next());
+        ports.set("data-2", "http", free.next());
         ports.save();
         OptionalInt asKept = OptionalInt.empty();
-        OptionalInt one = OptionalInt.of(1);
-        DevPlan.Wishes wishes = new DevPlan.Wishes(one, one, 1, asKept, asKept, Map.of());
+        DevPlan.Wishes wishes =
+                new DevPlan.Wishes(
+                        OptionalInt.of(2), OptionalInt.of(1), 2, asKept, asKept, Map.of());
         return DevPlan.of(folder, wishes, context.random());
     }
 
     private void firstStart() throws IOException {
-        try (DevCluster cluster = started()) {
+        try (DevCluster cluster = started(plan)) {
             post("/query", "q=" + encoded("CREATE DATABASE rehearsal"));
             for (int batch = 0; batch < 3; batch++) {
                 post("/write?db=rehearsal", lines(batch));
             }
             queries();
-            commands.run(plan.metas().get(0).address());
         }
     }
 
     private void laterStart() throws IOException {
-        try (DevCluster cluster = started()) {
+        DevPlan secured = DevCertificates.secured(plan, folder, context);
+        DevNode meta = secured.metas().get(0).with(BOTH_MODES);
+        List<DevNode> datas = secured.datas().stream().map(node -> node.with(BOTH_MODES)).toList();
+        try (DevCluster cluster = started(new DevPlan(List.of(meta), datas))) {
             queries();
             post("/write?db=rehearsal", lines(3));
+            commands.run(meta.address(), folder.certificates());
         }
     }
 
-    private DevCluster started() throws IOException {
+    private DevCluster started(DevPlan nodes) throws IOException {
         DevCluster cluster =
-                new DevCluster(context, plan, new NodesInProcess(new NodeStarter(context)));
+                new DevCluster(context, nodes, new NodesInProcess(new NodeStarter(context)));
         cluster.start();
         return cluster;
     }

@@ -11,6 +11,9 @@ public final class Units {
             Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*([KMGT]?)B?(?:/s)?", Pattern.CASE_INSENSITIVE);
     private static final String PREFIXES = "KMGT";
 
+    /** Writes numbers as the root locale does, and no data of locales is loaded for it. */
+    private static final Locale PLAIN = Locale.US;
+
     private Units() {}
 
     /** A size, KB = 1000 bytes: {@code 512 B}, {@code 1.3 KB}, {@code 20 MB}. */
@@ -24,13 +27,13 @@ public final class Units {
             scaled /= 1000;
             prefix++;
         }
-        String number = String.format(Locale.ROOT, scaled < 9.95 ? "%.1f" : "%.0f", scaled);
+        String number = String.format(PLAIN, scaled < 9.95 ? "%.1f" : "%.0f", scaled);
         return number + " " + PREFIXES.charAt(prefix) + "B";
     }
 
     /** A number with its thousands apart: {@code 67,718}. */
     public static String count(long count) {
-        return String.format(Locale.ROOT, "%,d", count);
+        return String.format(PLAIN, "%,d", count);
     }
 
     /** A number and its noun: {@code 1 shard}, {@code 2 shards}. */
@@ -45,7 +48,7 @@ public final class Units {
             return millis + " ms";
         }
         if (millis < 100_000) {
-            return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+            return String.format(PLAIN, "%.1f s", millis / 1000.0);
         }
         if (millis < 100 * 60_000L) {
             return duration.toMinutes() + " min";

@@ -29,6 +29,21 @@ public record CellDigest(long low, long high, long version, long values) {
         return ItemHash.mix(ItemHash.mix(ItemHash.mix(low) + high) + version) + values;
     }
 
+    /** Written out, as that of {@link ShardRoot}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CellDigest sum
+                && low == sum.low
+                && high == sum.high
+                && version == sum.version
+                && values == sum.values;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(folded());
+    }
+
     /** Length of the encoded form. */
     public static final int BYTES = 32;
 

@@ -3,6 +3,7 @@ package io.annealdb.points.digest;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import java.util.HexFormat;
 
 /**
  * What a whole shard comes to: equal roots mean equal content, stamps and deletes, but for a chance
@@ -31,12 +32,25 @@ public record ShardRoot(CellDigest content, long deletes) {
         long upper =
                 ItemHash.mix(content.low() + ItemHash.mix(content.version() + content.values()));
         long lower = ItemHash.mix(content.high() + ItemHash.mix(deletes + content.version()));
-        return String.format("%016x%016x", upper, lower);
+        return HexFormat.of().toHexDigits(upper) + HexFormat.of().toHexDigits(lower);
     }
 
-    /** 64 bits for rumours, where many roots travel and the next look checks again. */
+    /** 64 bits for gossip, where many roots travel and the next look checks again. */
     public long folded() {
         return ItemHash.mix(content.folded() + deletes);
+    }
+
+    /** Written out: a record's own takes a command a twentieth of its time to link. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ShardRoot root
+                && deletes == root.deletes
+                && content.equals(root.content);
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(folded());
     }
 
     /** Length of the encoded form. */

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.Encoder;
 import io.annealdb.wire.ClientRequest;
+import java.nio.charset.StandardCharsets;
 
 /** How a node writes its log; the names are those of the option. */
 public enum LogFormat {
@@ -28,6 +29,7 @@ public enum LogFormat {
         }
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setPattern(PATTERN);
+        encoder.setCharset(StandardCharsets.UTF_8);
         return encoder;
     }
 }

@@ -287,7 +287,8 @@ final class ShardRing {
         HopRunner.Attempt attempt = tools.runner().run(job, shard, index, before);
         HopReport report = attempt.report();
         if (attempt instanceof HopRunner.Attempt.Finished) {
-            log.info("{}: shard {} hop {} {}", job.name(), shard, report.hop(), report.phase());
+            log.info(
+                    "{}: shard {} hop {} {}", job.name(), shard, notes.hop(report), report.phase());
             failedAttempts = 0;
             RingPlan gone = plan.with(index, report);
             copies.fillAlong(gone);
@@ -301,7 +302,7 @@ final class ShardRing {
                 throw new InterruptedException("while " + notes.hop(report) + " ran");
             }
             failedAttempts++;
-            log.warn("{}: shard {} hop {}: {}", job.name(), shard, report.hop(), failed.why());
+            log.warn("{}: shard {} hop {}: {}", job.name(), shard, notes.hop(report), failed.why());
             record.write(plan.with(index, replanned(report, failed.why())));
             if (failedAttempts == times.hopAttempts()) {
                 record.write(record.plan().endedAs(HopPhase.ABANDONED, failed.why()));

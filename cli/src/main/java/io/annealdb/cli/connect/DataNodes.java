@@ -30,6 +30,7 @@ import io.annealdb.proto.VerifyReply;
 import io.annealdb.proto.VerifyRequest;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.wire.Channels;
+import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -136,7 +137,7 @@ public final class DataNodes {
             long listPointsMax,
             Consumer<HopProgress> messages) {
         Iterator<HopProgress> progress =
-                DataNodeGrpc.newBlockingStub(channels.to(source.rpcAddress()))
+                DataNodeGrpc.newBlockingStub(channel(source))
                         .withDeadlineAfter(COMPARISON_MAX.toMillis(), TimeUnit.MILLISECONDS)
                         .runHop(
                                 HopOrder.newBuilder()
@@ -163,7 +164,7 @@ public final class DataNodes {
         return new PointQuestion(shard, points)
                 .ask(
                         request ->
-                                DataNodeGrpc.newBlockingStub(channels.to(node.rpcAddress()))
+                                DataNodeGrpc.newBlockingStub(channel(node))
                                         .withDeadlineAfter(
                                                 COMPARISON_MAX.toMillis(), TimeUnit.MILLISECONDS)
                                         .versions(request));
@@ -194,8 +195,12 @@ public final class DataNodes {
         return askAll(nodes, node -> stub(node).pendingWrites(request));
     }
 
+    private Channel channel(DataNodeInfo node) {
+        return channels.to(node.id(), node.rpcAddress());
+    }
+
     private DataNodeGrpc.DataNodeStub reading(DataNodeInfo node) {
-        return DataNodeGrpc.newStub(channels.to(node.rpcAddress()));
+        return DataNodeGrpc.newStub(channel(node));
     }
 
     /** As long as it takes, but for a node that falls silent. */
@@ -224,7 +229,7 @@ public final class DataNodes {
         return askAll(
                 owners,
                 node ->
-                        DataNodeGrpc.newFutureStub(channels.to(node.rpcAddress()))
+                        DataNodeGrpc.newFutureStub(channel(node))
                                 .withDeadlineAfter(VERIFY_MAX.toMillis(), TimeUnit.MILLISECONDS)
                                 .verify(request));
     }
@@ -248,8 +253,7 @@ public final class DataNodes {
                         .setTo(successor.value())
                         .setRate(rate)
                         .build();
-        return new RunningHop(channels.to(source.rpcAddress()), order, HOP_SILENCE_MAX)
-                .untilEnded(watch);
+        return new RunningHop(channel(source), order, HOP_SILENCE_MAX).untilEnded(watch);
     }
 
     /**
@@ -259,7 +263,7 @@ public final class DataNodes {
      * @throws StatusRuntimeException if it does not answer
      */
     public void mayBeReadAgain(DataNodeInfo owner, ShardId shard, int loss) {
-        DataNodeGrpc.newBlockingStub(channels.to(owner.rpcAddress()))
+        DataNodeGrpc.newBlockingStub(channel(owner))
                 .withDeadlineAfter(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
                 .ringEnded(
                         OrderCodec.encode(
@@ -275,7 +279,7 @@ public final class DataNodes {
     }
 
     private DataNodeGrpc.DataNodeFutureStub stub(DataNodeInfo node, Duration max) {
-        return DataNodeGrpc.newFutureStub(channels.to(node.rpcAddress()))
+        return DataNodeGrpc.newFutureStub(channel(node))
                 .withDeadlineAfter(max.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -1,8 +1,10 @@
 package io.annealdb.wire;
 
 import com.google.common.base.Suppliers;
+import io.annealdb.points.NodeId;
 import io.annealdb.wire.light.LightChannel;
 import io.annealdb.wire.tls.ClusterTls;
+import io.annealdb.wire.tls.RefusalLog;
 import io.annealdb.wire.tls.SocketTls;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -11,6 +13,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.io.Closeable;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +29,12 @@ public final class Channels implements Closeable {
     /** Long enough for a connection to a peer that is back; short against a call's deadline. */
     private static final long RECONNECT_MILLIS_MAX = 200;
 
+    /** Nobody refuses a connection to the address of a container that is gone. */
+    private static final int CONNECT_MILLIS_MAX = 4_000;
+
     private final Supplier<ChannelCredentials> credentials;
     private final List<ClientInterceptor> interceptors;
+    private final RefusalLog refusals = new RefusalLog("gRPC");
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
 
     /** Of a command alone, by address; null for a node. */
@@ -88,10 +95,36 @@ public final class Channels implements Closeable {
                 light == null ? awaited(address) : light.apply(address), interceptors);
     }
 
-    /** As {@link #to}, for a thread that may not wait: a call to a lost peer fails at once. */
+    /**
+     * As {@link #to(String)}, for a thread that may not wait: a call to a lost peer fails at once.
+     */
     public Channel at(String address) {
         return ClientInterceptors.intercept(
                 light == null ? retried(address) : light.apply(address), interceptors);
+    }
+
+    /** As {@link #to(String)}, for calls that no other data node may answer. */
+    public Channel to(NodeId node, String address) {
+        return only(node, address, to(address));
+    }
+
+    /** As {@link #at(String)}, for calls that no other data node may answer. */
+    public Channel at(NodeId node, String address) {
+        return only(node, address, at(address));
+    }
+
+    private Channel only(NodeId node, String address, Channel channel) {
+        return ClientInterceptors.intercept(
+                channel, new Addressee(node, why -> misdirected(address, why)));
+    }
+
+    /** The connection would stay as long as the wrong node runs: the name is resolved again. */
+    private void misdirected(String address, String why) {
+        refusals.failed(address, why);
+        ManagedChannel channel = byAddress.get(address);
+        if (channel != null) {
+            channel.enterIdle();
+        }
     }
 
     private Channel awaited(String address) {
@@ -125,6 +158,7 @@ public final class Channels implements Closeable {
         String target =
                 "dns:///" + address.replace("%", "%25").replace("[", "%5B").replace("]", "%5D");
         return NettyChannelBuilder.forTarget(target, credentials.get())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
                 .maxInboundMessageSize(WireServer.MESSAGE_BYTES_MAX)
                 // A peer that was away is tried again soon: a hint queue waits for it.
                 .keepAliveTime(20, TimeUnit.SECONDS)

@@ -30,6 +30,7 @@ final class EnvelopeServerInterceptor implements ServerInterceptor {
             caller = Envelopes.read(headers);
             role = callers.admit(call, caller);
             identity.incoming(caller);
+            Addressee.refuseIfForAnother(headers, identity);
         } catch (StatusRuntimeException refused) {
             Metadata trailers = refused.getTrailers();
             call.close(refused.getStatus(), trailers == null ? new Metadata() : trailers);

@@ -70,6 +70,17 @@ public final class RealCluster implements Closeable {
         return DataNodeConfig.of(given);
     }
 
+    /**
+     * From its next start on a node has the port of another, as a container may get its IP address.
+     */
+    void giveAddress(int of, int to) {
+        String address = ports.get(of).get("node.rpc-bind-address");
+        Map<String, String> changed = new HashMap<>(ports.get(to));
+        changed.put("node.rpc-bind-address", address);
+        changed.put("node.rpc-advertise-address", address.replace("127.0.0.1", "localhost"));
+        ports.put(to, changed);
+    }
+
     Path folder(int number) {
         return root.resolve("data-" + number);
     }

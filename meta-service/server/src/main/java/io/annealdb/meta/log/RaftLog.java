@@ -138,7 +138,7 @@ public final class RaftLog implements Closeable {
                                 dir,
                                 listen,
                                 settings,
-                                RaftTls.server(tls),
+                                RaftTls.server(name, tls),
                                 leadership,
                                 newImage,
                                 gate,

@@ -4,11 +4,13 @@ import io.annealdb.wire.tls.ClusterTls;
 import io.annealdb.wire.tls.RefusalLog;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
@@ -29,11 +31,20 @@ final class RaftTls {
         return parameters;
     }
 
-    static Parameters server(Optional<ClusterTls> secured) throws IOException {
-        if (secured.isEmpty()) {
-            return new Parameters();
-        }
-        ClusterTls tls = secured.get();
+    /**
+     * @param self the member's name
+     */
+    static Parameters server(String self, Optional<ClusterTls> tls) throws IOException {
+        Parameters parameters = tls.map(RaftTls::client).orElseGet(Parameters::new);
+        UnaryOperator<NettyServerBuilder> secured =
+                tls.isEmpty() ? UnaryOperator.identity() : secured(tls.get());
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (builder, types) -> secured.apply(builder).intercept(new RaftAddressee(self)));
+        return parameters;
+    }
+
+    private static UnaryOperator<NettyServerBuilder> secured(ClusterTls tls) throws IOException {
         SslContext context =
                 GrpcSslContexts.configure(SslContextBuilder.forServer(tls.keys()), SslProvider.JDK)
                         .trustManager(tls.trust())
@@ -42,17 +53,13 @@ final class RaftTls {
                         .sessionTimeout(ClusterTls.SESSION_SECONDS)
                         .build();
         RefusalLog refusals = new RefusalLog("Raft");
-        Parameters parameters = client(tls);
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                (builder, types) ->
-                        builder.protocolNegotiator(
-                                new RaftNegotiator(
-                                        RaftNegotiator.PATIENCE,
-                                        tls,
-                                        InternalProtocolNegotiators.serverTls(context),
-                                        InternalProtocolNegotiators.serverPlaintext(),
-                                        refusals)));
-        return parameters;
+        return builder ->
+                builder.protocolNegotiator(
+                        new RaftNegotiator(
+                                RaftNegotiator.PATIENCE,
+                                tls,
+                                InternalProtocolNegotiators.serverTls(context),
+                                InternalProtocolNegotiators.serverPlaintext(),
+                                refusals));
     }
 }

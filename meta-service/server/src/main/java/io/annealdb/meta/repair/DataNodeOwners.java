@@ -2,7 +2,6 @@ package io.annealdb.meta.repair;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.annealdb.image.ClusterImage;
-import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.image.repair.RepairCodec;
 import io.annealdb.image.repair.RootsCodec;
@@ -32,6 +31,7 @@ import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.wire.Channels;
 import io.annealdb.wire.ReplyQueue;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -73,7 +73,7 @@ final class DataNodeOwners implements Owners {
         RootsRequest request = RootsCodec.encode(question);
         try {
             RootsReply reply =
-                    DataNodeGrpc.newBlockingStub(channels.to(addressOf(owner)))
+                    DataNodeGrpc.newBlockingStub(channelTo(owner))
                             .withDeadlineAfter(ROOTS_MILLIS_MAX, TimeUnit.MILLISECONDS)
                             .roots(request);
             OwnerRoots roots = RootsCodec.decode(owner, request, reply);
@@ -120,7 +120,7 @@ final class DataNodeOwners implements Owners {
     /** Whether the source will say what it has sent; one that does not hear is just cancelled. */
     private boolean stopHop(NodeId source, HopTask order) {
         try {
-            DataNodeGrpc.newBlockingStub(channels.to(addressOf(source)))
+            DataNodeGrpc.newBlockingStub(channelTo(source))
                     .withDeadlineAfter(STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .stopHop(
                             StopHopRequest.newBuilder()
@@ -160,7 +160,7 @@ final class DataNodeOwners implements Owners {
     public boolean verify(NodeId owner, ShardId shard, Duration timeout, BooleanSupplier cancelled)
             throws OwnerUnavailableException, HopFailedException {
         ListenableFuture<VerifyReply> reply =
-                DataNodeGrpc.newFutureStub(channels.to(addressOf(owner)))
+                DataNodeGrpc.newFutureStub(channelTo(owner))
                         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .verify(VerifyRequest.newBuilder().setShardId(shard.value()).build());
         try {
@@ -200,9 +200,9 @@ final class DataNodeOwners implements Owners {
             Consumer<HopReportProto> progress,
             Opened call)
             throws OwnerUnavailableException, HopFailedException {
-        String address = addressOf(node);
+        Channel channel = channelTo(node);
         ReplyQueue<HopProgress> stream = new ReplyQueue<>();
-        stream.open(() -> call.on(DataNodeGrpc.newStub(channels.to(address)), stream));
+        stream.open(() -> call.on(DataNodeGrpc.newStub(channel), stream));
         try {
             return follow(node, timeout, cancelled, stop, progress, stream);
         } catch (InterruptedException e) {
@@ -302,7 +302,7 @@ final class DataNodeOwners implements Owners {
     @Override
     public void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
         try {
-            DataNodeGrpc.newBlockingStub(channels.to(addressOf(owner)))
+            DataNodeGrpc.newBlockingStub(channelTo(owner))
                     .withDeadlineAfter(RING_ENDED_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .ringEnded(OrderCodec.encode(ended));
         } catch (StatusRuntimeException e) {
@@ -310,10 +310,10 @@ final class DataNodeOwners implements Owners {
         }
     }
 
-    private String addressOf(NodeId node) throws OwnerUnavailableException {
+    private Channel channelTo(NodeId node) throws OwnerUnavailableException {
         return image.get()
                 .dataNode(node)
-                .map(DataNodeInfo::rpcAddress)
+                .map(known -> channels.to(node, known.rpcAddress()))
                 .orElseThrow(
                         () ->
                                 new OwnerUnavailableException(

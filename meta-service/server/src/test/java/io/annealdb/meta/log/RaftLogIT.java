@@ -290,6 +290,36 @@ class RaftLogIT {
                 .hasMessageContaining("No majority of the meta nodes m1, m2, m3");
     }
 
+    /** As where a container has got the IP address of one that is down (rules.md O6). */
+    @Test
+    void aMemberAtTheAddressOfAnotherCountsOnce() throws Exception {
+        RaftLog.Tuning impatient = new RaftLog.Tuning(20, 1 << 10, Duration.ofSeconds(2));
+        FreePorts ports = new FreePorts(new Random(), Set.of());
+        int shared = ports.next();
+        List<RaftLog.Member> five = new ArrayList<>();
+        for (String name : List.of("m1", "m2", "m3")) {
+            five.add(new RaftLog.Member(name, "127.0.0.1:" + ports.next()));
+        }
+        five.add(new RaftLog.Member("m4", "127.0.0.1:" + shared));
+        five.add(new RaftLog.Member("down", "localhost:" + shared));
+        members = five;
+        for (String name : List.of("m1", "m2", "m3")) {
+            open(name, impatient);
+        }
+        String leader = leader();
+        RaftLog fourth = open("m4", impatient);
+        await().atMost(PATIENCE)
+                .ignoreException(NoLeaderException.class)
+                .until(() -> fourth.readLinearizable() != null);
+
+        List<String> others =
+                Stream.of("m1", "m2", "m3").filter(name -> !name.equals(leader)).toList();
+        others.stream().map(logs::remove).toList().parallelStream().forEach(RaftLogIT::close);
+
+        assertThatThrownBy(() -> logs.get(leader).propose(createDatabase("two of five")))
+                .isInstanceOf(NoLeaderException.class);
+    }
+
     @Test
     void aTakenPortIsNamed() throws Exception {
         found(1);

@@ -175,7 +175,7 @@ final class GrpcPeer implements Peer {
     }
 
     Channel channel() {
-        return channels.to(address());
+        return channels.to(node, address());
     }
 
     @Override
@@ -194,7 +194,7 @@ final class GrpcPeer implements Peer {
         CompletableFuture<ReplicaReply> reply = new CompletableFuture<>();
         try {
             DataNodeGrpc.DataNodeFutureStub stub =
-                    DataNodeGrpc.newFutureStub(channels.at(address()))
+                    DataNodeGrpc.newFutureStub(channels.at(node, address()))
                             .withDeadlineAfter(writeTimeout.toNanos(), TimeUnit.NANOSECONDS);
             Futures.addCallback(call.apply(stub), completing(reply), callbacks);
         } catch (RuntimeException e) {

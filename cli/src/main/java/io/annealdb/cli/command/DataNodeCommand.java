@@ -2,6 +2,7 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
+import io.annealdb.cli.node.NameCache;
 import io.annealdb.cli.node.NodeStarter;
 import io.annealdb.data.node.DataNodeConfig;
 import io.annealdb.data.node.DataNodeKeys;
@@ -22,6 +23,7 @@ final class DataNodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        NameCache.shorten();
         DataNodeConfig config = run.config(DataNodeKeys.ALL).as(DataNodeConfig::of);
         run.untilStopped(
                 context, config.node().name(), ended -> new NodeStarter(context).startData(config));

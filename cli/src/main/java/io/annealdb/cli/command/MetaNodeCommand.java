@@ -5,6 +5,7 @@ import io.annealdb.cli.config.MetaSettings;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
+import io.annealdb.cli.node.NameCache;
 import io.annealdb.cli.node.NodeStarter;
 import io.annealdb.cli.report.MetaNodesReport;
 import io.annealdb.cli.report.MetaNodesReport.Member;
@@ -38,6 +39,7 @@ final class MetaNodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        NameCache.shorten();
         ConfigFile file = run.config(MetaSettings.KEYS);
         MetaNodeConfig config = file.as(MetaSettings::of);
         Optional<TlsSettings> tls = file.as(MetaSettings::tls);

@@ -25,9 +25,11 @@ public final class SilentLogging extends ContextAwareBase implements Configurato
             List.of(
                     "io.grpc.internal.ManagedChannelImpl",
                     "io.scalecube",
+                    "org.apache.ratis.grpc.GrpcUtil",
                     "org.apache.ratis.grpc.server.GrpcLogAppender",
                     "org.apache.ratis.grpc.server.GrpcServerProtocolService",
-                    "org.apache.ratis.server.RaftServer$Division");
+                    "org.apache.ratis.server.RaftServer$Division",
+                    "org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.LengthFieldPrepender;
+import io.netty.resolver.NoopAddressResolverGroup;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import io.scalecube.cluster.transport.api.TransportConfig;
@@ -15,7 +16,9 @@ import io.scalecube.transport.netty.Sender;
 import io.scalecube.transport.netty.TransportImpl;
 import io.scalecube.transport.netty.TransportImpl.ReceiverContext;
 import io.scalecube.transport.netty.TransportImpl.SenderContext;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -76,45 +79,49 @@ record SwimTransport(InetSocketAddress bind, Optional<SwimTls> tls) implements T
     }
 
     private record FramedSender(Optional<SwimTls> tls, TransportConfig config) implements Sender {
+        /** Where a member is, and whether it takes TLS. */
+        private record Target(InetSocketAddress address, boolean secured) {}
+
         @Override
         public Mono<Connection> connect(String address) {
             return Mono.deferContextual(
                     around ->
-                            secured(address)
+                            Mono.fromCallable(() -> target(address))
+                                    .subscribeOn(Schedulers.boundedElastic())
                                     .flatMap(
-                                            secured ->
+                                            target ->
                                                     open(
                                                             address,
-                                                            secured,
+                                                            target,
                                                             around.get(SenderContext.class)))
                                     .cast(Connection.class));
         }
 
-        private Mono<Boolean> secured(String address) {
-            return tls.map(
-                            own ->
-                                    Mono.fromCallable(
-                                                    () ->
-                                                            own.speaksTo(
-                                                                    Transport.parseHost(address),
-                                                                    Transport.parsePort(address)))
-                                            .subscribeOn(Schedulers.boundedElastic()))
-                    .orElse(Mono.just(false));
+        /**
+         * By the JDK, as for all other calls. Netty would keep an IP address as long as DNS allows:
+         * Docker's says ten minutes, though a container has another one after each start.
+         */
+        private Target target(String address) throws UnknownHostException {
+            String host = Transport.parseHost(address);
+            int port = Transport.parsePort(address);
+            return new Target(
+                    new InetSocketAddress(InetAddress.getByName(host), port),
+                    tls.isPresent() && tls.get().speaksTo(host, port));
         }
 
         private Mono<? extends Connection> open(
-                String address, boolean secured, SenderContext context) {
+                String address, Target target, SenderContext context) {
             return TcpClient.newConnection()
                     .runOn(context.loopResources())
-                    .host(Transport.parseHost(address))
-                    .port(Transport.parsePort(address))
+                    .resolver(NoopAddressResolverGroup.INSTANCE)
+                    .remoteAddress(target::address)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, true)
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, config.connectTimeout())
                     .doOnChannelInit(
                             (observer, channel, remote) -> {
                                 frame(channel.pipeline(), config);
-                                if (secured) {
+                                if (target.secured()) {
                                     tls.get()
                                             .call(
                                                     channel,

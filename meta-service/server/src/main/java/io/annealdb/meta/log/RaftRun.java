@@ -20,7 +20,9 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.PeerProxyMap;
 
 /**
  * One run of Ratis's server on the folder of the log. It ends with the node, or after a write to
@@ -161,6 +163,15 @@ final class RaftRun implements Closeable {
         } catch (IOException e) {
             return setup.group().getPeers();
         }
+    }
+
+    /** The next calls to a member resolve its name again. Ratis waits seconds for the old ones. */
+    void reconnect(RaftPeer member) {
+        PeerProxyMap<?> connections =
+                ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
+        Thread closing = new Thread(() -> connections.resetProxy(member.getId()), "reconnect");
+        closing.setDaemon(true);
+        closing.start();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.annealdb.wire;
 
-import io.annealdb.points.NodeId;
+import io.annealdb.proto.Envelope;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -11,58 +11,80 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps a call for one data node from being answered by another (rules.md O6). An address proves
+ * Keeps a call for one node from being answered by another (rules.md O6). An address proves
  * nothing: a container that is started again may get the IP address that another node had, while
  * callers still resolve that one's name to it.
  *
  * <p>The call names its node, and any other refuses it before it has an effect. Release 4fc5d1e9
- * does not look; its answer says who it is, and is dropped. Either way the call fails as if the
- * node could not be reached.
+ * does not look; the answer of its data nodes says who they are, and is dropped. Either way the
+ * call fails as if the node could not be reached.
  */
 final class Addressee implements ClientInterceptor {
-    /** The id of the node that a call is for. */
-    private static final Metadata.Key<String> WANTED =
-            Metadata.Key.of("anneal-node", Metadata.ASCII_STRING_MARSHALLER);
+    /** The node that a call is for, as {@link #dataNode} or {@link #metaNode} has it. */
+    private static final Metadata.Key<byte[]> WANTED =
+            Metadata.Key.of("anneal-node-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    /** In the trailers of a refusal: the id of the node that is there. */
-    private static final Metadata.Key<String> FOUND =
+    /** Marks a refusal, in its trailers. */
+    private static final Metadata.Key<String> REFUSED =
             Metadata.Key.of("anneal-other-node", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final NodeId node;
+    private final String wanted;
     private final Consumer<String> misdirected;
 
     /**
      * @param misdirected is notified, in words, each time that another node has answered
      */
-    Addressee(NodeId node, Consumer<String> misdirected) {
-        this.node = node;
+    Addressee(String wanted, Consumer<String> misdirected) {
+        this.wanted = wanted;
         this.misdirected = misdirected;
+    }
+
+    /** Nodes of different releases compare this text, and that of {@link #metaNode}. */
+    static String dataNode(int id) {
+        return "data node " + id;
+    }
+
+    static String metaNode(String name) {
+        return "meta node " + name;
     }
 
     /**
      * The side that is called.
      *
-     * @throws StatusRuntimeException if the call is for another data node
+     * @throws StatusRuntimeException if the call is for another node
      */
     static void refuseIfForAnother(Metadata headers, Identity own) {
-        String wanted = headers.get(WANTED);
-        int self = wanted == null ? 0 : own.outgoing().getNodeId();
-        if (self != 0 && !wanted.equals(Integer.toString(self))) {
+        byte[] wanted = headers.get(WANTED);
+        Optional<Status> refusal =
+                wanted == null
+                        ? Optional.empty()
+                        : refusal(new String(wanted, StandardCharsets.UTF_8), own.outgoing());
+        if (refusal.isPresent()) {
             Metadata trailers = new Metadata();
-            trailers.put(FOUND, Integer.toString(self));
-            throw another(self, wanted).asRuntimeException(trailers);
+            trailers.put(REFUSED, "true");
+            throw refusal.get().asRuntimeException(trailers);
         }
     }
 
-    private static Status another(int found, String wanted) {
-        return Status.UNAVAILABLE.withDescription(
-                "the data node with ID "
-                        + found
-                        + " is at its address, not that with ID "
-                        + wanted);
+    /** Empty if the sender of an envelope is the one that is wanted, or does not say who it is. */
+    private static Optional<Status> refusal(String wanted, Envelope sender) {
+        if (sender.getNodeId() == 0 && sender.getMetaNode().isEmpty()) {
+            return Optional.empty();
+        }
+        String found =
+                sender.getNodeId() == 0
+                        ? metaNode(sender.getMetaNode())
+                        : dataNode(sender.getNodeId());
+        return found.equals(wanted)
+                ? Optional.empty()
+                : Optional.of(
+                        Status.UNAVAILABLE.withDescription(
+                                found + " is at the address of " + wanted));
     }
 
     @Override
@@ -71,7 +93,7 @@ final class Addressee implements ClientInterceptor {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<A> listener, Metadata headers) {
-                headers.put(WANTED, Integer.toString(node.value()));
+                headers.put(WANTED, wanted.getBytes(StandardCharsets.UTF_8));
                 super.start(new Checked<>(listener, this), headers);
             }
         };
@@ -89,12 +111,12 @@ final class Addressee implements ClientInterceptor {
 
         @Override
         public void onHeaders(Metadata headers) {
-            int found =
-                    headers.containsKey(Envelopes.HEADER) ? Envelopes.read(headers).getNodeId() : 0;
-            if (found == 0 || found == node.value()) {
+            if (headers.containsKey(Envelopes.HEADER)) {
+                refusal = refusal(wanted, Envelopes.read(headers)).orElse(null);
+            }
+            if (refusal == null) {
                 super.onHeaders(headers);
             } else {
-                refusal = another(found, Integer.toString(node.value()));
                 call.cancel(refusal.getDescription(), null);
             }
         }
@@ -109,7 +131,7 @@ final class Addressee implements ClientInterceptor {
         @Override
         public void onClose(Status status, Metadata trailers) {
             Status end = refusal == null ? status : refusal;
-            if (refusal != null || trailers.containsKey(FOUND)) {
+            if (refusal != null || trailers.containsKey(REFUSED)) {
                 misdirected.accept(end.getDescription());
             }
             super.onClose(end, trailers);

@@ -105,15 +105,25 @@ public final class Channels implements Closeable {
 
     /** As {@link #to(String)}, for calls that no other data node may answer. */
     public Channel to(NodeId node, String address) {
-        return only(node, address, to(address));
+        return only(Addressee.dataNode(node.value()), address, to(address));
     }
 
     /** As {@link #at(String)}, for calls that no other data node may answer. */
     public Channel at(NodeId node, String address) {
-        return only(node, address, at(address));
+        return only(Addressee.dataNode(node.value()), address, at(address));
     }
 
-    private Channel only(NodeId node, String address, Channel channel) {
+    /** As {@link #to(String)}, for calls that no other meta node may answer. */
+    public Channel toMeta(String name, String address) {
+        return only(Addressee.metaNode(name), address, to(address));
+    }
+
+    /** As {@link #at(String)}, for calls that no other meta node may answer. */
+    public Channel atMeta(String name, String address) {
+        return only(Addressee.metaNode(name), address, at(address));
+    }
+
+    private Channel only(String node, String address, Channel channel) {
         return ClientInterceptors.intercept(
                 channel, new Addressee(node, why -> misdirected(address, why)));
     }

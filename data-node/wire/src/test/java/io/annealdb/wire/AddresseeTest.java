@@ -9,6 +9,7 @@ import io.annealdb.proto.ImageReply;
 import io.annealdb.proto.ImageRequest;
 import io.annealdb.proto.MetaGrpc;
 import io.grpc.Attributes;
+import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class AddresseeTest {
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
     private static final String REFUSAL =
-            "UNAVAILABLE: the data node with ID 3 is at its address, not that with ID 2";
+            "UNAVAILABLE: data node 3 is at the address of data node 2";
 
     private final AtomicInteger served = new AtomicInteger();
     private final Channels ofNode =
@@ -94,8 +95,29 @@ class AddresseeTest {
         }
     }
 
+    @Test
+    void aMetaNodeIsKnownByItsName() throws IOException {
+        try (WireServer server =
+                WireServer.start(
+                        ANY_PORT,
+                        TransportSecurity.plaintext(),
+                        new Node(0, "süd"),
+                        Runnable::run,
+                        List.of(new Counting()))) {
+            String address = "127.0.0.1:" + server.port();
+            assertThatThrownBy(() -> call(ofNode.toMeta("nord", address)))
+                    .hasMessage("UNAVAILABLE: meta node süd is at the address of meta node nord");
+            call(ofNode.toMeta("süd", address));
+        }
+        assertThat(served).hasValue(1);
+    }
+
     private static void call(Channels channels, int node, int port) {
-        MetaGrpc.newBlockingStub(channels.to(new NodeId(node), "127.0.0.1:" + port))
+        call(channels.to(new NodeId(node), "127.0.0.1:" + port));
+    }
+
+    private static void call(Channel channel) {
+        MetaGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(50, TimeUnit.SECONDS)
                 .image(ImageRequest.getDefaultInstance());
     }
@@ -113,15 +135,23 @@ class AddresseeTest {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-            headers.discardAll(Metadata.Key.of("anneal-node", Metadata.ASCII_STRING_MARSHALLER));
+            headers.discardAll(Metadata.Key.of("anneal-node-bin", Metadata.BINARY_BYTE_MARSHALLER));
             return next.startCall(call, headers);
         }
     }
 
-    private record Node(int id) implements Identity {
+    private record Node(int id, String metaName) implements Identity {
+        Node(int id) {
+            this(id, "");
+        }
+
         @Override
         public Envelope outgoing() {
-            return Envelope.newBuilder().setProtocolVersion(PROTOCOL_VERSION).setNodeId(id).build();
+            return Envelope.newBuilder()
+                    .setProtocolVersion(PROTOCOL_VERSION)
+                    .setNodeId(id)
+                    .setMetaNode(metaName)
+                    .build();
         }
 
         @Override

@@ -39,7 +39,7 @@ class ReusedAddressTest {
                             PeerException.class,
                             e -> assertThat(e.kind()).isEqualTo(PeerException.Kind.UNREACHABLE))
                     .cause()
-                    .hasMessageContaining("ID 3 is at its address");
+                    .hasMessageContaining("data node 3 is at the address of data node 2");
             assertThat(cluster.write(1, Consistency.ALL, "m v=3 " + (T0 + 2)))
                     .isInstanceOf(WriteOutcome.NotEnoughOwners.class);
             assertThat(cluster.parts(1).calls().status().getHintsList())

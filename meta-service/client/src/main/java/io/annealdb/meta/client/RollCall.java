@@ -40,7 +40,7 @@ public final class RollCall {
         for (MetaNodeInfo node : nodes) {
             calls.put(
                     node.name(),
-                    MetaGrpc.newFutureStub(channels.at(node.operatorAddress()))
+                    MetaGrpc.newFutureStub(channels.atMeta(node.name(), node.operatorAddress()))
                             .withDeadlineAfter(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
                             .peer(PeerRequest.getDefaultInstance()));
         }

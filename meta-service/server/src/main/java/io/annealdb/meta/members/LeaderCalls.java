@@ -47,7 +47,7 @@ public final class LeaderCalls {
         try {
             return Optional.of(
                     call.apply(
-                            MetaGrpc.newBlockingStub(channels.to(address))
+                            MetaGrpc.newBlockingStub(channels.toMeta(leader, address))
                                     .withDeadlineAfter(atMost.toMillis(), TimeUnit.MILLISECONDS)));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {

@@ -4,6 +4,7 @@ import io.annealdb.proto.MetaGrpc;
 import io.annealdb.proto.PeerReply;
 import io.annealdb.proto.PeerRequest;
 import io.annealdb.wire.Channels;
+import io.grpc.Channel;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -49,7 +50,11 @@ public final class MetaPeers {
     /** The same with more patience. */
     public Map<String, PeerReply> ask(Duration atMost) {
         Map<String, Future<PeerReply>> calls = new LinkedHashMap<>();
-        addresses.get().forEach((name, address) -> calls.put(name, call(address, atMost)));
+        addresses
+                .get()
+                .forEach(
+                        (name, address) ->
+                                calls.put(name, call(channels.atMeta(name, address), atMost)));
         Map<String, PeerReply> answers = new LinkedHashMap<>();
         calls.forEach(
                 (name, call) -> answer(call, name).ifPresent(reply -> answers.put(name, reply)));
@@ -58,11 +63,11 @@ public final class MetaPeers {
 
     /** Asks whoever listens at an address. */
     public Optional<PeerReply> ask(String address) {
-        return answer(call(address, ANSWER), address);
+        return answer(call(channels.at(address), ANSWER), address);
     }
 
-    private Future<PeerReply> call(String address, Duration atMost) {
-        return MetaGrpc.newFutureStub(channels.at(address))
+    private static Future<PeerReply> call(Channel channel, Duration atMost) {
+        return MetaGrpc.newFutureStub(channel)
                 .withDeadlineAfter(atMost.toMillis(), TimeUnit.MILLISECONDS)
                 .peer(PeerRequest.getDefaultInstance());
     }

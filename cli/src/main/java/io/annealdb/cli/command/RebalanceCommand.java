@@ -16,9 +16,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebalance",
         description = {
-            "Makes copies that are lacking, spreads them over zones, and lets all data nodes carry"
-                    + " alike,",
-            "by one repair job. --dry-run shows what would move, and changes nothing."
+            "Makes missing copies, and spreads shards evenly over zones and data nodes.",
+            "It is one repair job. --dry-run shows what would move, and changes nothing."
         })
 final class RebalanceCommand implements Callable<Integer> {
     private static final String BALANCED = "Nothing to move: all data nodes carry alike.";

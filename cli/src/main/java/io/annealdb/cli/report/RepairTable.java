@@ -147,10 +147,16 @@ public final class RepairTable {
         RepairReport.Totals totals = report.totals();
         long certified = report.shards().stream().filter(RepairReport.Shard::certified).count();
         long equal = report.shards().stream().filter(RepairTable::wasEqual).count();
+        long copied =
+                report.shards().stream()
+                        .flatMap(shard -> shard.hops().stream())
+                        .filter(RepairReport.Hop::shardCopied)
+                        .count();
         String sums =
                 (equal > 0 ? equal + " equal before, " : "")
                         + Units.count(totals.hops(), "hop")
                         + ", "
+                        + (copied > 0 ? Units.count(copied, "shard") + " copied whole, " : "")
                         + Units.count(totals.pointsSent(), "point")
                         + " sent, "
                         + Units.bytes(totals.payloadBytes())

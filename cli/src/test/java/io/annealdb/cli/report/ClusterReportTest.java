@@ -32,9 +32,7 @@ class ClusterReportTest {
     void aMetaNodeThatIsAwayIsNamedWithWhatToDo() {
         assertThat(problems(equal()))
                 .containsExactly(
-                        "meta-1, a meta node, does not answer. Start it on its machine, or remove it"
-                                + " for good by anneal meta remove meta-1. Next: anneal meta --config"
-                                + " FILE");
+                        "meta-1, a meta node, does not answer: it has ended, hangs, or is cut off. Look at its log, and start it again on its machine. Only if its machine is lost for good: anneal meta remove meta-1. Next: systemctl restart anneal-meta");
         assertThat(problems(equal().says(PeerReply.newBuilder()))).isEmpty();
         assertThat(problems(equal().says(PeerReply.newBuilder().setLeaderless(true))))
                 .containsExactly(
@@ -63,14 +61,20 @@ class ClusterReportTest {
     }
 
     @Test
-    void whoHasLostACopyIsNamed() {
+    void lostCopiesAndDamagedOnesAreNamedApart() {
         ReportFixture cluster = new ReportFixture();
+        List<ShardHealthProto> copies =
+                List.of(ShardHealthProto.WHOLE, ShardHealthProto.MISSING, ShardHealthProto.DAMAGED);
         for (int node = 1; node <= 3; node++) {
-            cluster.holds(node, node == 2 ? ShardHealthProto.MISSING : ShardHealthProto.WHOLE, 5)
-                    .liveness(node, "alive");
+            cluster.holds(node, copies.get(node - 1), 5).liveness(node, "alive");
         }
         assertThat(problems(cluster))
-                .anySatisfy(problem -> assertThat(problem).startsWith("data-2 has lost copies"));
+                .anySatisfy(problem -> assertThat(problem).startsWith("data-2 has lost copies"))
+                .anySatisfy(
+                        problem ->
+                                assertThat(problem)
+                                        .startsWith("data-3 has damaged files")
+                                        .contains("look at the disk"));
     }
 
     private static ReportFixture equal() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 /** Finds in reports what an operator should do something about. */
 final class Problems {
     private static final int NAMED_MAX = 8;
+    private static final String SILENT =
+            "does not answer: it has ended, hangs, or is cut off. Look at its log, and start it again on its machine";
 
     private Problems() {}
 
@@ -93,14 +96,24 @@ final class Problems {
             found.add(
                     Problem.bad(
                             node.name()
-                                    + ", a meta node, does not answer. Start it on its machine, or"
-                                    + " remove it for good by anneal meta remove "
+                                    + ", a meta node, "
+                                    + SILENT
+                                    + (isLastThatMayFail(status)
+                                            ? ". One more, and nothing can be created or repaired"
+                                            : "")
+                                    + ". Only if its machine is lost for good: anneal meta remove "
                                     + node.name(),
-                            "anneal meta --config FILE"));
+                            "systemctl restart anneal-meta"));
         } else if (node.trouble() != null
                 && !(status.meta().leader() == null && node.trouble().equals(LEADERLESS))) {
             found.add(Problem.bad(named(node)));
         }
+    }
+
+    private static boolean isLastThatMayFail(StatusReport status) {
+        long living =
+                status.metaNodes().stream().filter(node -> !node.state().equals("dead")).count();
+        return living == status.metaNodes().size() / 2 + 1;
     }
 
     private static Advice named(NodeReport node) {
@@ -112,10 +125,8 @@ final class Problems {
         if (node.state().equals("dead")) {
             found.add(
                     Problem.bad(
-                            node.name()
-                                    + " does not answer. Start it on its machine; what it misses"
-                                    + " waits for it",
-                            "anneal data --config FILE"));
+                            node.name() + " " + SILENT + "; what it misses waits for it",
+                            "systemctl restart anneal-data"));
         } else if (node.state().equals("suspect")) {
             found.add(Problem.warn(node.name() + " has been silent for a while", "anneal nodes"));
         }
@@ -125,16 +136,10 @@ final class Problems {
     }
 
     private static void shards(List<ClusterReport.Shard> shards, List<Problem> found) {
-        Predicate<ClusterReport.Shard> isBroken = shard -> shard.health().equals("missing");
-        List<Long> broken = ids(shards, isBroken);
-        if (!broken.isEmpty()) {
-            found.add(
-                    Problem.bad(
-                            subject(shards, isBroken, Problems::lost, " has", " have")
-                                    + " lost copies, or parts of them, of "
-                                    + named(broken),
-                            repair(broken.stream())));
-        }
+        copies(shards, "missing", " lost copies of ", ": look at what happened to the data folder")
+                .ifPresent(found::add);
+        copies(shards, "damaged", " damaged files of ", ": the log names them; look at the disk")
+                .ifPresent(found::add);
         Predicate<ClusterReport.Shard> isDiverged = shard -> shard.health().equals("diverged");
         List<Long> diverged = ids(shards, isDiverged);
         if (!diverged.isEmpty()) {
@@ -160,11 +165,28 @@ final class Problems {
         }
     }
 
-    /** The owners that have lost theirs. */
-    private static Stream<String> lost(ClusterReport.Shard shard) {
-        return shard.shard().owners().stream()
-                .filter(copy -> copy.state().equals("missing") || copy.state().equals("damaged"))
-                .map(ShardsReport.OwnerCopy::node);
+    /** Names the owners whose copies are in a state, and the shards. */
+    private static Optional<Problem> copies(
+            List<ClusterReport.Shard> shards, String state, String what, String advice) {
+        Function<ClusterReport.Shard, Stream<String>> owners =
+                shard ->
+                        shard.shard().owners().stream()
+                                .filter(copy -> copy.state().equals(state))
+                                .map(ShardsReport.OwnerCopy::node);
+        Predicate<ClusterReport.Shard> concerned =
+                shard ->
+                        shard.health().equals("missing")
+                                && owners.apply(shard).findAny().isPresent();
+        List<Long> ids = ids(shards, concerned);
+        return ids.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Problem.bad(
+                                subject(shards, concerned, owners, " has", " have")
+                                        + what
+                                        + named(ids)
+                                        + advice,
+                                repair(ids.stream())));
     }
 
     /** The owners that hold something else than most; none where no content is that of most. */

@@ -15,11 +15,13 @@ import java.util.Optional;
  *
  * @param job as {@code anneal repair show} takes it; null if none is remembered
  * @param state of the job: queued, running, paused, done, failed, cancelled
+ * @param finished when the job has ended; null if it has not
  * @param certified all owners were equal at its end
  * @param note what an operator should know; "" if nothing
  */
-public record RingReport(String job, String state, boolean certified, String note, List<Hop> hops) {
-    public static final RingReport NONE = new RingReport(null, null, false, "", List.of());
+public record RingReport(
+        String job, String state, String finished, boolean certified, String note, List<Hop> hops) {
+    public static final RingReport NONE = new RingReport(null, null, null, false, "", List.of());
 
     /**
      * One hop.
@@ -58,6 +60,7 @@ public record RingReport(String job, String state, boolean certified, String not
                                 new RingReport(
                                         job.name(),
                                         job.state().name().toLowerCase(Locale.ROOT),
+                                        Json.timeOf(job.finished()),
                                         ring.certified(),
                                         job.failure().isEmpty() ? ring.note() : job.failure(),
                                         ring.hops().stream().map(hop -> hop(hop, image)).toList()))

@@ -41,7 +41,7 @@ function nodes(report) {
     const facts = [
       ['HTTP', node.http],
       node.zone ? ['Zone', node.zone] : null,
-      node.gossip ? ['Written', `${number(node.gossip.pointsPerSecond)} points/s`] : null,
+      node.gossip ? ['Writes of clients', `${number(node.gossip.pointsPerSecond)} points/s`] : null,
       node.gossip ? ['On disk', bytes(node.gossip.shardBytes)] : null,
       ['Hints for others', bytes(node.hintBytes)],
       ['Debts', number(node.debts)],
@@ -50,19 +50,27 @@ function nodes(report) {
       node.clockAheadSeconds ? ['Clock ahead', `${node.clockAheadSeconds} s`] : null,
     ];
     return h('article', { class: 'card' },
-      h('h3', {}, node.name, ' ', badge(node.state, STATES[node.state]), ' ', node.behind ? [badge('behind', 'warn'), ' '] : null, node.trouble ? badge('in trouble', 'bad') : null),
+      h('h3', {}, node.name, ' ', badge(node.state, STATES[node.state]), ' ', node.behind ? [badge('behind', 'warn'), ' '] : null, node.trouble || lost(node) > 0 ? badge('in trouble', 'bad') : null),
       h('dl', {}, facts.filter(fact => fact).map(([name, value]) => [h('dt', {}, name), h('dd', {}, value)])));
   }));
 }
 
+function metaNodes({ meta, metaNodes: all }) {
+  return h('div', { class: 'cards' }, all.map(node => h('article', { class: 'card' },
+    h('h3', {}, node.name, ' ', badge(node.state, STATES[node.state]), ' ',
+      node.name === meta.leader ? [badge('leader'), ' '] : null, node.trouble ? badge('in trouble', 'bad') : null),
+    h('dl', {}, h('dt', {}, 'gRPC'), h('dd', {}, node.rpc)))));
+}
+
 function legend(shards) {
+  const shardCount = count => `${number(count)} ${count === 1 ? 'shard' : 'shards'}`;
   const counts = Map.groupBy
     ? Map.groupBy(shards, shard => shard.health)
     : shards.reduce((map, shard) => map.set(shard.health, [...map.get(shard.health) ?? [], shard]), new Map());
   return h('ul', { class: 'legend' }, Object.entries(HEALTHS)
     .filter(([health]) => counts.has(health))
     .map(([health, [sign, text]]) => h('li', {},
-      h('span', { class: `cell ${health}`, 'aria-hidden': 'true' }, sign), `${counts.get(health).length} ${text}`)));
+      h('span', { class: `cell ${health}`, 'aria-hidden': 'true' }, sign), `${shardCount(counts.get(health).length)}: ${text}`)));
 }
 
 /** A lane for each retention policy; shards of one time lie below each other. */
@@ -157,12 +165,12 @@ export async function show(main, { signal }) {
     try {
       const report = await cluster(signal);
       const focused = document.activeElement?.getAttribute('href');
-      const { leader, peers } = report.status.meta;
       found.replaceChildren(problems(report));
       repair.update(report);
       view.replaceChildren(
         h('h2', {}, 'Data nodes'), nodes(report),
-        h('p', { class: 'dim' }, `Metadata: ${leader ? `${leader} leads` : 'no leader is known'}, of ${peers.join(', ')}. Reported by ${report.node}.`),
+        h('h2', {}, 'Meta nodes'), metaNodes(report.status),
+        h('p', { class: 'dim' }, `${report.status.meta.leader ? '' : 'No leader is known. '}Reported by ${report.node}.`),
         h('h2', {}, 'Shards'),
         ...(report.shards.length === 0 ? [h('p', { class: 'dim' }, 'There are none: nothing has been written.')] : [legend(report.shards), timeline(report.shards)]),
         h('h2', {}, 'Hints and debts'), ...waiting(report));

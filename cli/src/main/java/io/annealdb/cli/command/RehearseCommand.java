@@ -42,6 +42,8 @@ final class RehearseCommand implements Callable<Integer> {
                     List.of("debts"),
                     List.of("repair", "start", "--wait"),
                     List.of("repair", "list"),
+                    List.of("user", "list"),
+                    List.of("query", "SHOW DATABASES"),
                     List.of("check"),
                     List.of("status"));
 

@@ -336,6 +336,8 @@
                   <collect><from>${project.basedir}/../docs</from><includes><include>*.md</include></includes><directories>false</directories></collect>
                 </entry>
                 <entry><name>/usr/share/anneal</name><directory>true</directory></entry>
+                <entry><name>/usr/share/anneal/alerts</name><directory>true</directory></entry>
+                <entry><name>/usr/share/anneal/dashboards</name><directory>true</directory></entry>
                 <entry>
                   <name>/usr/share/anneal</name>
                   <collect><from>${project.basedir}/../deploy</from><includes><include>alerts/*</include><include>dashboards/*</include></includes></collect>

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 
 /** A client of the InfluxDB API of data nodes. Any thread may use it. */
 public final class InfluxHttp {
@@ -46,8 +48,17 @@ public final class InfluxHttp {
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(CONNECT_MAX);
-        trust.ifPresent(builder::sslContext);
+        trust.ifPresentOrElse(builder::sslContext, () -> withoutTls(builder));
         client = builder.build();
+    }
+
+    /** Else it would read all of the JDK's authorities, a tenth of a command's time. */
+    private static void withoutTls(HttpClient.Builder builder) {
+        try {
+            builder.sslContext(SSLContext.getInstance("TLS")).sslParameters(new SSLParameters());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
     }
 
     /** The header of a user. */

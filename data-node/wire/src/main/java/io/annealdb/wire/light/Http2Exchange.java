@@ -1,5 +1,7 @@
 package io.annealdb.wire.light;
 
+import com.google.common.net.HostAndPort;
+import io.annealdb.wire.http2.Frame;
 import io.annealdb.wire.tls.SocketTls;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -35,7 +37,6 @@ final class Http2Exchange implements AutoCloseable {
     private static final int WINDOW = 1 << 30;
     private static final int REFUSED_STREAM = 0x7;
     private static final int CANCEL = 0x8;
-    private static final int INADEQUATE_SECURITY = 0xc;
 
     /** Before a message: whether it is compressed, and its length. */
     private static final int PREFIX_BYTES = 5;
@@ -109,11 +110,10 @@ final class Http2Exchange implements AutoCloseable {
 
     /** To the first of the host's addresses that takes it. */
     private Socket connect() throws IOException {
-        int colon = address.lastIndexOf(':');
-        int port = Integer.parseInt(address.substring(colon + 1));
-        InetAddress[] hosts = InetAddress.getAllByName(address.substring(0, Math.max(0, colon)));
+        HostAndPort named = HostAndPort.fromString(address);
+        InetAddress[] hosts = InetAddress.getAllByName(named.getHost());
         for (int next = 0; ; next++) {
-            InetSocketAddress node = new InetSocketAddress(hosts[next], port);
+            InetSocketAddress node = new InetSocketAddress(hosts[next], named.getPort());
             Socket plain = newSocket();
             try {
                 plain.setTcpNoDelay(true);
@@ -215,7 +215,8 @@ final class Http2Exchange implements AutoCloseable {
         return switch (frame.type()) {
             case Frame.RST_STREAM -> frame.number(0) == REFUSED_STREAM;
             case Frame.GOAWAY ->
-                    frame.number(0) < STREAM || frame.number(Integer.BYTES) == INADEQUATE_SECURITY;
+                    frame.number(0) < STREAM
+                            || frame.number(Integer.BYTES) == Frame.INADEQUATE_SECURITY;
             default -> false;
         };
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.StringValue;
+import io.annealdb.wire.http2.Frame;
 import io.annealdb.wire.tls.PlainRefusal;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

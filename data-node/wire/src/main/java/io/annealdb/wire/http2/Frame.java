@@ -1,4 +1,4 @@
-package io.annealdb.wire.light;
+package io.annealdb.wire.http2;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -7,29 +7,32 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** A frame of HTTP/2 (RFC 9113, 4.1). */
-record Frame(int type, int flags, int stream, byte[] payload) {
-    static final int DATA = 0;
-    static final int HEADERS = 1;
-    static final int RST_STREAM = 3;
-    static final int SETTINGS = 4;
-    static final int PING = 6;
-    static final int GOAWAY = 7;
-    static final int WINDOW_UPDATE = 8;
-    static final int CONTINUATION = 9;
+public record Frame(int type, int flags, int stream, byte[] payload) {
+    public static final int DATA = 0;
+    public static final int HEADERS = 1;
+    public static final int RST_STREAM = 3;
+    public static final int SETTINGS = 4;
+    public static final int PING = 6;
+    public static final int GOAWAY = 7;
+    public static final int WINDOW_UPDATE = 8;
+    public static final int CONTINUATION = 9;
 
-    static final int ACK = 0x1;
-    static final int END_STREAM = 0x1;
-    static final int END_HEADERS = 0x4;
-    static final int PADDED = 0x8;
-    static final int PRIORITY = 0x20;
+    public static final int ACK = 0x1;
+    public static final int END_STREAM = 0x1;
+    public static final int END_HEADERS = 0x4;
+    public static final int PADDED = 0x8;
+    public static final int PRIORITY = 0x20;
+
+    /** An error code, of GOAWAY. */
+    public static final int INADEQUATE_SECURITY = 0xc;
 
     /** Of a payload, unless the receiver has allowed more. */
-    static final int BYTES_MAX = 1 << 14;
+    public static final int BYTES_MAX = 1 << 14;
 
     private static final int HEAD_BYTES = 9;
     private static final int PRIORITY_BYTES = 5;
 
-    static Frame read(DataInputStream in) throws IOException {
+    public static Frame read(DataInputStream in) throws IOException {
         int lengthAndType = in.readInt();
         int length = lengthAndType >>> Byte.SIZE;
         if (length > BYTES_MAX) {
@@ -45,19 +48,19 @@ record Frame(int type, int flags, int stream, byte[] payload) {
         return frame;
     }
 
-    void writeTo(ByteArrayOutputStream out) {
+    public void writeTo(ByteArrayOutputStream out) {
         ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
         head.putInt(payload.length << Byte.SIZE | type).put((byte) flags).putInt(stream);
         out.writeBytes(head.array());
         out.writeBytes(payload);
     }
 
-    boolean has(int flag) {
+    public boolean has(int flag) {
         return (flags & flag) != 0;
     }
 
     /** Of DATA or HEADERS: the payload without padding and priority. */
-    byte[] content() throws IOException {
+    public byte[] content() throws IOException {
         int from = (has(PADDED) ? 1 : 0) + (type == HEADERS && has(PRIORITY) ? PRIORITY_BYTES : 0);
         int to = payload.length - (has(PADDED) && payload.length > 0 ? payload[0] & 0xFF : 0);
         if (from > to) {
@@ -67,7 +70,7 @@ record Frame(int type, int flags, int stream, byte[] payload) {
     }
 
     /** The number of 32 bits at an offset of the payload. */
-    int number(int offset) throws IOException {
+    public int number(int offset) throws IOException {
         if (offset + Integer.BYTES > payload.length) {
             throw new IOException("its answer has a malformed frame");
         }

@@ -1,14 +1,9 @@
 package io.annealdb.meta.log;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.annealdb.image.ClusterImage;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +28,7 @@ final class LogKeeper implements Closeable {
 
     private final RaftRun.Setup setup;
     private final Thread thread;
-
-    /** Apart from the other: DNS may take long. */
-    private final ScheduledExecutorService resolving;
-
+    private final Closeable movedMembers;
     private volatile RaftRun run;
     private volatile ClusterImage newest = ClusterImage.EMPTY; // of earlier runs
     private volatile String trouble = ""; // "" while the log takes entries
@@ -52,28 +44,7 @@ final class LogKeeper implements Closeable {
         this.thread = new Thread(this::keep, setup.name() + "-log-keeper");
         thread.setDaemon(true);
         thread.start();
-        this.resolving =
-                Executors.newSingleThreadScheduledExecutor(
-                        new ThreadFactoryBuilder()
-                                .setDaemon(true)
-                                .setNameFormat("members-resolver")
-                                .build());
-        MovedMembers moved =
-                new MovedMembers(InetAddress::getAllByName, member -> run.reconnect(member));
-        resolving.scheduleWithFixedDelay(
-                () -> lookFor(moved), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    private void lookFor(MovedMembers moved) {
-        try {
-            moved.look(
-                    run.peers().stream()
-                            .filter(peer -> !peer.getId().toString().equals(setup.name()))
-                            .toList());
-        } catch (RuntimeException e) {
-            LOG.debug(
-                    "{}: the addresses of the members are looked at again later", setup.name(), e);
-        }
+        this.movedMembers = MovedMembers.watch(setup.name(), this::run);
     }
 
     RaftRun run() {
@@ -183,7 +154,7 @@ final class LogKeeper implements Closeable {
 
     @Override
     public void close() throws IOException {
-        resolving.shutdownNow();
+        movedMembers.close();
         synchronized (this) {
             closed = true;
             notifyAll();

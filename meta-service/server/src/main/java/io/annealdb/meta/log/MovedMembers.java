@@ -1,6 +1,8 @@
 package io.annealdb.meta.log;
 
 import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.io.Closeable;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -9,7 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +42,36 @@ final class MovedMembers {
     MovedMembers(Resolver resolver, Consumer<RaftPeer> reconnect) {
         this.resolver = resolver;
         this.reconnect = reconnect;
+    }
+
+    /**
+     * Looks each second until it is closed, in a thread of its own: DNS may take long.
+     *
+     * @param self the name of this member
+     */
+    static Closeable watch(String self, Supplier<RaftRun> run) {
+        ScheduledExecutorService thread =
+                Executors.newSingleThreadScheduledExecutor(
+                        new ThreadFactoryBuilder()
+                                .setDaemon(true)
+                                .setNameFormat("members-resolver")
+                                .build());
+        MovedMembers moved =
+                new MovedMembers(InetAddress::getAllByName, member -> run.get().reconnect(member));
+        thread.scheduleWithFixedDelay(
+                () -> moved.lookAtOthers(self, run.get()), 0, 1, TimeUnit.SECONDS);
+        return thread::shutdownNow;
+    }
+
+    private void lookAtOthers(String self, RaftRun run) {
+        try {
+            look(
+                    run.peers().stream()
+                            .filter(peer -> !peer.getId().toString().equals(self))
+                            .toList());
+        } catch (RuntimeException e) {
+            LOG.debug("{}: the addresses of the members are looked at again later", self, e);
+        }
     }
 
     /** Blocks as long as DNS does. */

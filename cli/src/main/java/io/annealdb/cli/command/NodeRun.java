@@ -70,7 +70,6 @@ final class NodeRun {
      * @param known the keys that there are
      */
     ConfigFile config(List<ConfigKey> known) {
-
         Path file =
                 config.orElseThrow(
                         () ->

@@ -45,7 +45,7 @@ final class RehearseCommand implements Callable<Integer> {
                     List.of("user", "list"),
                     List.of("query", "SHOW DATABASES"),
                     List.of("check"),
-                    List.of("status"));
+                    List.of("status")); // again, of shards that are certified
 
     private final CommandContext context;
 

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class Problems {
     private static final int NAMED_MAX = 8;
     private static final String SILENT =
-            "does not answer: it has ended, hangs, or is cut off. Look at its log, and start it again on its machine";
+            "does not answer: it has ended, hangs, or is cut off."
+                    + " Look at its log, and start it again on its machine";
 
     private Problems() {}
 

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
@@ -20,43 +21,39 @@ import picocli.CommandLine.ScopeType;
  * --user}, else {@code ANNEAL_USER}, else the token {@code ANNEAL_TOKEN}, else nobody in
  * particular.
  */
-final class MetaOption {
+final class MetaOption extends OptionGroup {
     private static final String VARIABLE = "ANNEAL_META";
     private static final String TLS_VARIABLE = "ANNEAL_TLS";
     private static final String DEFAULT = "127.0.0.1:8091";
 
     private final CommandContext context;
 
-    @Option(
-            names = "--meta",
-            scope = ScopeType.INHERIT,
-            paramLabel = "HOST:PORT",
-            split = ",",
-            converter = AddressConverter.class,
-            description =
-                    "The meta nodes; any living one will do. Else ANNEAL_META, else "
-                            + DEFAULT
-                            + ".")
-    private List<HostPort> given;
+    private final OptionSpec meta =
+            AddressConverter.option("--meta")
+                    .scopeType(ScopeType.INHERIT)
+                    .description(
+                            "The meta nodes; any living one will do. Else ANNEAL_META, else "
+                                    + DEFAULT
+                                    + ".")
+                    .build();
 
-    @Option(
-            names = "--tls",
-            scope = ScopeType.INHERIT,
-            paramLabel = "FOLDER",
-            description =
-                    "Speak TLS to the nodes, as the operator whose certificate anneal certs has put"
-                            + " there. Else ANNEAL_TLS, else in clear.")
-    private Path tls;
+    private final OptionSpec tls =
+            OptionSpec.builder("--tls")
+                    .type(Path.class)
+                    .scopeType(ScopeType.INHERIT)
+                    .paramLabel("FOLDER")
+                    .description(
+                            "Speak TLS to the nodes, as the operator whose certificate anneal certs has put there. Else ANNEAL_TLS, else in clear.")
+                    .build();
 
-    @Option(
-            names = "--user",
-            scope = ScopeType.INHERIT,
-            paramLabel = "U",
-            description =
-                    "Who asks, where the cluster wants to know; else ANNEAL_USER. The password is"
-                            + " ANNEAL_PASSWORD, or asked for. A token in ANNEAL_TOKEN does as"
-                            + " well.")
-    private String user;
+    private final OptionSpec user =
+            OptionSpec.builder("--user")
+                    .type(String.class)
+                    .scopeType(ScopeType.INHERIT)
+                    .paramLabel("U")
+                    .description(
+                            "Who asks, where the cluster wants to know; else ANNEAL_USER. The password is ANNEAL_PASSWORD, or asked for. A token in ANNEAL_TOKEN does as well.")
+                    .build();
 
     /** Once it is known: a password is asked for once. */
     private String authorization;
@@ -65,8 +62,13 @@ final class MetaOption {
         this.context = context;
     }
 
+    @Override
+    void addTo(CommandSpec command) {
+        command.addOption(meta).addOption(tls).addOption(user);
+    }
+
     boolean isGiven() {
-        return given != null;
+        return meta.getValue() != null;
     }
 
     /** Into the cluster through these meta nodes. */
@@ -80,7 +82,7 @@ final class MetaOption {
 
     /** Where the operator's certificate lies; empty: the nodes are called in clear. */
     Optional<Path> tls() {
-        return Optional.ofNullable(tls)
+        return Optional.<Path>ofNullable(tls.getValue())
                 .or(
                         () ->
                                 Optional.ofNullable(context.environment().get(TLS_VARIABLE))
@@ -94,7 +96,8 @@ final class MetaOption {
     }
 
     private String userName() {
-        return user != null ? user : Login.user(context.environment());
+        String given = user.getValue();
+        return given != null ? given : Login.user(context.environment());
     }
 
     /** Who asks, as HTTP's header {@code Authorization} has it; empty: nobody in particular. */
@@ -110,8 +113,8 @@ final class MetaOption {
     }
 
     List<HostPort> addresses() {
-        if (given != null) {
-            return given;
+        if (isGiven()) {
+            return meta.getValue();
         }
         String variable = context.environment().getOrDefault(VARIABLE, "");
         try {

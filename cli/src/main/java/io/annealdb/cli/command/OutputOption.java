@@ -2,11 +2,12 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.data.report.Json;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
 /** {@code -o}: tables for people, or exactly one JSON document for programs. */
-final class OutputOption {
+final class OutputOption extends OptionGroup {
     /** The two forms. */
     enum Format {
         table,
@@ -15,19 +16,25 @@ final class OutputOption {
 
     private final CommandContext context;
 
-    @Option(
-            names = {"-o", "--output"},
-            scope = ScopeType.INHERIT,
-            paramLabel = "table|json",
-            description = "How to print the answer (default: table).")
-    private Format format = Format.table;
+    private final OptionSpec format =
+            OptionSpec.builder("-o", "--output")
+                    .type(Format.class)
+                    .scopeType(ScopeType.INHERIT)
+                    .paramLabel("table|json")
+                    .description("How to print the answer (default: table).")
+                    .build();
 
     OutputOption(CommandContext context) {
         this.context = context;
     }
 
+    @Override
+    void addTo(CommandSpec command) {
+        command.addOption(format);
+    }
+
     boolean isJson() {
-        return format == Format.json;
+        return format.getValue() == Format.json;
     }
 
     /** Prints a report as asked for. */

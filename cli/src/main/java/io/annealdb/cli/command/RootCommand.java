@@ -8,20 +8,9 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code anneal}: everything it can do. */
-@Command(
-        name = "anneal",
-        description =
-                "A sharded, replicated time-series cluster that repairs itself around a ring.",
-        versionProvider = Version.class,
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Exit codes: 0 done; 1 failed, or done in part; 2 wrong usage; 3 a check found"
-                    + " differences."
-        })
 public final class RootCommand {
     /** In the order of the help. */
     private static final ImmutableMap<String, Class<?>> COMMANDS =
@@ -64,6 +53,8 @@ public final class RootCommand {
     private static final List<String> VERSION = List.of("-V", "--version");
     private static final List<String> HELP = List.of("-h", "--help");
 
+    private RootCommand() {}
+
     /**
      * Runs one command line. Of a command that is named first, no other one is looked at: there are
      * many, and each takes its time.
@@ -77,11 +68,14 @@ public final class RootCommand {
     /** What there is, in a sentence each: none of it can be executed. */
     static CommandLine overview(CommandContext context) {
         CommandLine commandLine = alone(context);
-        COMMANDS.forEach((name, type) -> commandLine.addSubcommand(name, described(type)));
+        COMMANDS.forEach((name, type) -> commandLine.addSubcommand(name, described(context, type)));
         return configured(context, commandLine);
     }
 
-    private static CommandSpec described(Class<?> type) {
+    private static CommandSpec described(CommandContext context, Class<?> type) {
+        if (declared(context, type) instanceof CommandSpec whole) {
+            return whole;
+        }
         Command command = type.getAnnotation(Command.class);
         CommandSpec spec = CommandSpec.create();
         spec.usageMessage().description(command.description()).hidden(command.hidden());
@@ -91,15 +85,21 @@ public final class RootCommand {
     /** What can be typed first; to be looked at, and not to be executed. */
     static CommandLine commandLine(CommandContext context, String... arguments) {
         CommandLine commandLine = alone(context);
-        wanted(arguments).forEach(commandLine::addSubcommand);
+        wanted(arguments)
+                .forEach((name, type) -> commandLine.addSubcommand(name, declared(context, type)));
         addHelp(commandLine);
         return configured(context, commandLine);
     }
 
-    /** Names for {@code help}. */
+    /** A specification, or a class from whose annotations picocli makes one. */
+    private static Object declared(CommandContext context, Class<?> type) {
+        return type == StatusCommand.class ? StatusCommand.spec(context) : type;
+    }
+
+    /** Names for {@code help}, without the one that is hidden. */
     static List<String> names() {
         return COMMANDS.entrySet().stream()
-                .filter(command -> !command.getValue().getAnnotation(Command.class).hidden())
+                .filter(command -> command.getValue() != RehearseCommand.class)
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -108,7 +108,25 @@ public final class RootCommand {
         // picocli would open every jar in search of Groovy, and load types that no option has.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
-        return new CommandLine(new RootCommand(), new CommandFactory(context));
+        CommandSpec spec = CommandSpec.create().name("anneal").versionProvider(new Version());
+        spec.usageMessage()
+                .description(
+                        "A sharded, replicated time-series cluster that repairs itself around a ring.")
+                .synopsisSubcommandLabel("COMMAND")
+                .footer(
+                        "",
+                        "Exit codes: 0 done; 1 failed, or done in part; 2 wrong usage; 3 a check found differences.");
+        spec.addOption(
+                OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Show this help message and exit.")
+                        .build());
+        spec.addOption(
+                OptionSpec.builder("-V", "--version")
+                        .versionHelp(true)
+                        .description("Print version information and exit.")
+                        .build());
+        return new CommandLine(spec, new CommandFactory(context));
     }
 
     /** To be called once all commands are there, as each has settings of its own. */
@@ -141,7 +159,7 @@ public final class RootCommand {
         for (CommandLine command : parent.getSubcommands().values()) {
             command.getCommandSpec()
                     .addOption(
-                            CommandLine.Model.OptionSpec.builder("-h", "--help")
+                            OptionSpec.builder("-h", "--help")
                                     .usageHelp(true)
                                     .description("Shows this help.")
                                     .build());

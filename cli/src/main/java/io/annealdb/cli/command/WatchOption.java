@@ -14,20 +14,19 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Stack;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * {@code --watch}: looks again and again until somebody ends the command. On a terminal each look
  * takes the place of the one before; elsewhere they follow one another.
  */
-final class WatchOption {
+final class WatchOption extends OptionGroup {
     /**
      * What one look has seen.
      *
@@ -61,23 +60,29 @@ final class WatchOption {
 
     private final CommandContext context;
 
-    @Option(
-            names = "--watch",
-            arity = "0..1",
-            preprocessor = SecondsMayFollow.class,
-            paramLabel = "SECONDS",
-            description =
-                    "Look again every so many seconds (default: "
-                            + SECONDS_DEFAULT
-                            + ") until Ctrl-C; with -o json a document a line.")
-    private Optional<Double> seconds = Optional.empty();
+    private final OptionSpec watch =
+            OptionSpec.builder("--watch")
+                    .type(Double.class)
+                    .arity("0..1")
+                    .preprocessor(new SecondsMayFollow())
+                    .paramLabel("SECONDS")
+                    .description(
+                            "Look again every so many seconds (default: "
+                                    + SECONDS_DEFAULT
+                                    + ") until Ctrl-C; with -o json a document a line.")
+                    .build();
 
     WatchOption(CommandContext context) {
         this.context = context;
     }
 
+    @Override
+    void addTo(CommandSpec command) {
+        command.addOption(watch);
+    }
+
     boolean isGiven() {
-        return seconds.isPresent();
+        return watch.getValue() != null;
     }
 
     /**
@@ -86,15 +91,16 @@ final class WatchOption {
      * @return the exit code
      */
     int print(OutputOption output, Supplier<Look> looks) {
-        if (seconds.isEmpty()) {
+        Double seconds = watch.getValue();
+        if (seconds == null) {
             Look look = looks.get();
             output.print(look.report(), () -> look.table().accept(context.terminal()));
             return look.exitCode();
         }
-        if (seconds.get() < SECONDS_MIN) {
+        if (seconds < SECONDS_MIN) {
             throw CommandFailure.wrongUsage("--watch is at least " + SECONDS_MIN + " seconds.");
         }
-        return watch(output, looks, Duration.ofMillis((long) (seconds.get() * 1_000)));
+        return watch(output, looks, Duration.ofMillis((long) (seconds * 1_000)));
     }
 
     private int watch(OutputOption output, Supplier<Look> looks, Duration between) {

@@ -21,7 +21,18 @@ final class Connections {
      *
      * @param chain what the other side has shown
      */
-    private record Connection(X509Certificate[] chain, BooleanSupplier isOpen, Runnable close) {}
+    private record Connection(X509Certificate[] chain, BooleanSupplier isOpen, Runnable close) {
+        // By identity: a record's own are linked at the first call, which each command pays.
+        @Override
+        public boolean equals(Object other) {
+            return this == other;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
+    }
 
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 

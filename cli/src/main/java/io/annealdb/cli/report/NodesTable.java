@@ -7,6 +7,8 @@ import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
 import io.annealdb.data.report.Advice;
 import io.annealdb.data.report.NodeReport;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Nodes, for people. */
 public final class NodesTable {
@@ -54,6 +56,13 @@ public final class NodesTable {
     }
 
     private static String trouble(NodeReport node) {
-        return node.trouble() == null ? "" : Advice.parse(node.trouble()).text();
+        List<String> troubles = new ArrayList<>();
+        if (node.trouble() != null) {
+            troubles.add(Advice.parse(node.trouble()).text());
+        }
+        if (node.copiesToRepair() != null) {
+            troubles.add("lost or damaged copies: " + node.copiesToRepair());
+        }
+        return String.join("; ", troubles);
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.data.report.ClusterReport;
 import io.annealdb.data.report.NodeReport;
+import io.annealdb.proto.DayWindowProto;
 import io.annealdb.proto.PeerReply;
+import io.annealdb.proto.RepairConfigProto;
 import io.annealdb.proto.ShardHealthProto;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +77,25 @@ class ClusterReportTest {
                                 assertThat(problem)
                                         .startsWith("data-3 has damaged files")
                                         .contains("look at the disk"));
+        assertThat(report(cluster).status().nodes())
+                .extracting(NodeReport::copiesToRepair)
+                .containsExactly(null, 1, 1);
+    }
+
+    @Test
+    void whyBackgroundRepairDoesNotRunIsSaid() {
+        ReportFixture cluster = equal().says(PeerReply.newBuilder());
+        assertThat(problems(cluster.repairing(RepairConfigProto.newBuilder())))
+                .containsExactly(
+                        "Background repair is switched off. Next: anneal repair config --enabled true");
+        RepairConfigProto.Builder atNoon =
+                RepairConfigProto.newBuilder()
+                        .setEnabled(true)
+                        .addWindows(
+                                DayWindowProto.newBuilder().setStartMinute(720).setEndMinute(780));
+        assertThat(problems(cluster.repairing(atNoon)))
+                .containsExactly(
+                        "Background repair waits for its window of the day. Next: anneal repair config");
     }
 
     private static ReportFixture equal() {

@@ -19,6 +19,7 @@ import io.annealdb.proto.NodeQueuesProto;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.proto.OwnerProto;
 import io.annealdb.proto.PeerReply;
+import io.annealdb.proto.RepairConfigProto;
 import io.annealdb.proto.RetentionPolicyProto;
 import io.annealdb.proto.ShardGroupProto;
 import io.annealdb.proto.ShardHealthProto;
@@ -41,6 +42,7 @@ final class ReportFixture {
     private final Map<String, PeerReply> metaNodes = new HashMap<>();
     private final Map<NodeId, NodeStatusReply> data = new HashMap<>();
     private long duration;
+    private RepairConfigProto background = RepairConfigProto.getDefaultInstance();
     private Optional<CertificateProto> certificate = Optional.empty();
     private Set<ShardId> equalAtRest = Set.of();
 
@@ -112,6 +114,7 @@ final class ReportFixture {
     ClusterImage seen() {
         ImageProto.Builder image = image().toProto().toBuilder();
         certificate.ifPresent(image::addCertificates);
+        image.setRepairConfig(background);
         image.getDatabasesBuilder(0).getPoliciesBuilder(0).setDuration(duration);
         return ClusterImage.fromProto(image.build());
     }
@@ -162,6 +165,11 @@ final class ReportFixture {
     ReportFixture promised(long shard, long equalByMillis) {
         meta.addDiffering(
                 ShardPromiseProto.newBuilder().setShardId(shard).setEqualBy(equalByMillis));
+        return this;
+    }
+
+    ReportFixture repairing(RepairConfigProto.Builder config) {
+        background = config.setCheckIntervalMillis(60_000).setMaxConcurrent(1).build();
         return this;
     }
 

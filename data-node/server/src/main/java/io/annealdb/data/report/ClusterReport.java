@@ -92,7 +92,7 @@ public record ClusterReport(
                 shards,
                 hints,
                 debts,
-                Problems.of(status, shards, hints, debts));
+                Problems.of(status, shards, hints, debts, view.image().repairConfig()));
     }
 
     private static String health(

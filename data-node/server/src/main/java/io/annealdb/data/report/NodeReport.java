@@ -3,11 +3,14 @@ package io.annealdb.data.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.MetaNodeInfo;
+import io.annealdb.points.NodeId;
 import io.annealdb.proto.HintQueueProto;
 import io.annealdb.proto.NodeLivenessProto;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.proto.PeerReply;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +32,7 @@ import java.util.Optional;
  *     answer
  * @param trouble why it takes no writes or no part in the meta log, or what is wrong with its
  *     clock; null if nothing is
+ * @param copiesToRepair its copies of shards that are lost or damaged; null if there is none
  */
 public record NodeReport(
         Integer id,
@@ -44,7 +48,8 @@ public record NodeReport(
         @JsonInclude(JsonInclude.Include.NON_NULL) GossipReport gossip,
         @JsonInclude(JsonInclude.Include.NON_NULL) Long clockAheadSeconds,
         String version,
-        String trouble) {
+        String trouble,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Integer copiesToRepair) {
     /** Of a program that does not tell its version. */
     private static final String OLDER = "older";
 
@@ -56,7 +61,17 @@ public record NodeReport(
 
     /** The data nodes of the image. */
     public static List<NodeReport> dataNodes(ClusterSnapshot view) {
-        return view.image().dataNodes().stream().map(node -> of(node, view)).toList();
+        Map<NodeId, Integer> broken = new HashMap<>();
+        for (ShardCopies shard : ShardCopies.of(view)) {
+            for (ShardCopies.Copy copy : shard.copies()) {
+                if (copy.isBroken()) {
+                    broken.merge(copy.node(), 1, Integer::sum);
+                }
+            }
+        }
+        return view.image().dataNodes().stream()
+                .map(node -> of(node, view, broken.get(node.id())))
+                .toList();
     }
 
     /** The meta nodes of the image. */
@@ -80,7 +95,8 @@ public record NodeReport(
                 null,
                 null,
                 said.map(PeerReply::getVersion).map(NodeReport::version).orElse(null),
-                said.map(NodeReport::trouble).filter(text -> !text.isEmpty()).orElse(null));
+                said.map(NodeReport::trouble).filter(text -> !text.isEmpty()).orElse(null),
+                null);
     }
 
     private static String trouble(PeerReply meta) {
@@ -91,7 +107,7 @@ public record NodeReport(
         return said.isEmpty() ? OLDER : said;
     }
 
-    private static NodeReport of(DataNodeInfo node, ClusterSnapshot view) {
+    private static NodeReport of(DataNodeInfo node, ClusterSnapshot view, Integer broken) {
         Optional<NodeLivenessProto> heard =
                 view.meta().stream()
                         .flatMap(meta -> meta.getNodesList().stream())
@@ -122,7 +138,8 @@ public record NodeReport(
                         .map(status -> status.getClockAheadMillis() / 1_000)
                         .orElse(null),
                 said.map(NodeStatusReply::getVersion).map(NodeReport::version).orElse(null),
-                trouble.isEmpty() ? null : trouble);
+                trouble.isEmpty() ? null : trouble,
+                broken);
     }
 
     private static String state(

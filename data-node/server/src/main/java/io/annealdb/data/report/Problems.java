@@ -2,6 +2,7 @@ package io.annealdb.data.report;
 
 import static io.annealdb.data.report.NodeReport.LEADERLESS;
 
+import io.annealdb.image.repair.RepairConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,9 +27,10 @@ final class Problems {
             StatusReport status,
             List<ClusterReport.Shard> shards,
             List<HintsReport.Queue> hints,
-            List<DebtsReport.Debt> debts) {
+            List<DebtsReport.Debt> debts,
+            RepairConfig background) {
         List<Problem> found = new ArrayList<>();
-        meta(status, found);
+        meta(status, background, found);
         status.metaNodes().forEach(node -> metaNode(node, status, found));
         status.nodes().forEach(node -> node(node, found));
         shards(shards, found);
@@ -71,7 +73,7 @@ final class Problems {
         return List.copyOf(found);
     }
 
-    private static void meta(StatusReport status, List<Problem> found) {
+    private static void meta(StatusReport status, RepairConfig background, List<Problem> found) {
         if (status.meta().leader() == null) {
             if (status.metaNodes().stream().anyMatch(Problems::works)) {
                 return; // nobody has asked for the leader
@@ -84,7 +86,14 @@ final class Problems {
         } else if (status.meta().doubt() != null) {
             found.add(Problem.bad(Advice.parse(status.meta().doubt())));
         } else if (status.lossHealedWithinSeconds() == null) {
-            found.add(Problem.warn("Background repair does not run now", "anneal repair config"));
+            found.add(
+                    background.enabled()
+                            ? Problem.warn(
+                                    "Background repair waits for its window of the day",
+                                    "anneal repair config")
+                            : Problem.warn(
+                                    "Background repair is switched off",
+                                    "anneal repair config --enabled true"));
         }
     }
 

@@ -12,7 +12,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -52,13 +51,10 @@ public final class InfluxHttp {
         client = builder.build();
     }
 
-    /** Else it would read all of the JDK's authorities, a tenth of a command's time. */
+    /** A context that is never used: the JDK's own would take a quarter of a command's CPU. */
     private static void withoutTls(HttpClient.Builder builder) {
-        try {
-            builder.sslContext(SSLContext.getInstance("TLS")).sslParameters(new SSLParameters());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no TLS", e);
-        }
+        builder.sslContext(new SSLContext(null, null, "none") {})
+                .sslParameters(new SSLParameters());
     }
 
     /** The header of a user. */

@@ -79,7 +79,8 @@ public final class BlockReader {
     private int fetch(long offset, int length) {
         if (offset < fetchedFrom || offset + length > fetchedTo) {
             long before = fetchedTo - fetchedFrom;
-            boolean goesOn = offset >= fetchedTo && offset - fetchedTo <= before;
+            // What was fetched mostly ends within a block.
+            boolean goesOn = offset >= fetchedFrom && offset - fetchedTo <= before;
             long wanted = goesOn ? Math.min(4 * before, FETCHED_MAX) : 0;
             int size = (int) Math.max(length, Math.min(wanted, file.blocksEnd() - offset));
             if (fetchedFor == arrays.series() || fetched.length < size + PackedBits.SLACK_BYTES) {

@@ -14,6 +14,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
@@ -192,6 +193,40 @@ class BlockFileTest {
         out.writeBytes(newTail.array(), 0, newTail.size());
         out.writeBytes(whole, whole.length - 6, whole.length);
         return out.toBytes();
+    }
+
+    @Test
+    void blocksThatFollowOneAnotherAreReadTogether() throws IOException {
+        Rows.Builder rows = Rows.builder();
+        Stamp stamp = new Stamp(Stamp.hlcOf(1_000, 0), 1, 1);
+        Random random = new Random(1);
+        for (int series = 0; series < 2_000; series++) {
+            SeriesKey key = SeriesKey.ofCanonical("cpu,host=h" + series);
+            for (int time = random.nextInt(20); time >= 0; time--) {
+                rows.add(
+                        key,
+                        time,
+                        stamp,
+                        Map.of("v", new FieldValue.IntegerValue(random.nextInt())));
+            }
+        }
+        Fixture source = stored(rows.build());
+        SimulatedDirectory disk = new SimulatedDirectory(random);
+        disk.put("f.block", source.disk.contentOf(source.blockFiles().get(0)));
+        Map<SeriesKey, Integer> ids = new HashMap<>();
+        BlockFile file =
+                BlockFile.open(
+                        disk,
+                        "f.block",
+                        silent(),
+                        key -> ids.computeIfAbsent(key, k -> ids.size()));
+        long before = disk.reads();
+        BlockReader reader = new BlockReader(file, false, ColumnArrays.usedOnce());
+        for (int block = 0; block < file.blockCount(); block++) {
+            reader.decoder(block);
+        }
+        assertThat(file.blockCount()).isEqualTo(2_000);
+        assertThat(disk.reads() - before).isLessThan(12);
     }
 
     @Test

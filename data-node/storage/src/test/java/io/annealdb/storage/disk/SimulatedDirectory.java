@@ -99,6 +99,13 @@ public final class SimulatedDirectory implements Directory {
         }
     }
 
+    /** Reads of files so far. */
+    public long reads() {
+        synchronized (disk) {
+            return disk.reads;
+        }
+    }
+
     /** Calls of force and forceFolder so far. */
     public long syncs() {
         synchronized (disk) {
@@ -360,6 +367,7 @@ public final class SimulatedDirectory implements Directory {
         public void read(long position, ByteBuffer into) throws IOException {
             synchronized (disk) {
                 disk.call();
+                disk.reads++;
                 if (position + into.remaining() > inode.size) {
                     throw new EOFException(path + " ends at " + inode.size);
                 }

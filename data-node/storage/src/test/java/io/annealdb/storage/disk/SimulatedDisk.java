@@ -25,6 +25,7 @@ final class SimulatedDisk {
 
     final TreeSet<String> locks = new TreeSet<>();
     long syncs;
+    long reads;
     long writes;
     long bytesLeft = Long.MAX_VALUE;
     long stepsToCrash = Long.MAX_VALUE;

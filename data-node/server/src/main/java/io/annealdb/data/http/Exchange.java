@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
-import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -198,8 +197,7 @@ final class Exchange {
     }
 
     /**
-     * Begins a reply with a body, packed if the client takes that and the length is not known to be
-     * small.
+     * Begins a reply with a body, compressed if the client accepts that.
      *
      * @param length of the body; -1 if it is not known
      */
@@ -217,7 +215,7 @@ final class Exchange {
             response.getHeaders().put(HttpHeader.CONTENT_LENGTH, length);
         }
         OutputStream out = Content.Sink.asOutputStream(response);
-        return packed ? new GZIPOutputStream(out, true) : out;
+        return packed ? GzipBody.to(out, length) : out;
     }
 
     private boolean acceptsGzip() {

@@ -307,6 +307,30 @@ class QueryEndpointTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"3000,false", "200000,false", "30000,true"})
+    void aLongAnswerIsTheSameInGzip(int rows, String chunked) throws Exception {
+        api.answers.put(
+                SELECT,
+                () ->
+                        List.of(
+                                        new ResultSeries(
+                                                "m",
+                                                Map.of(),
+                                                List.of("time", "v"),
+                                                true,
+                                                ServedApi.countedRows(rows, () -> {})))
+                                .iterator());
+        HttpResponse<byte[]> packed =
+                api.sendForBytes(
+                        api.request("/query?" + ServedApi.form("q", SELECT, "chunked", chunked))
+                                .header("Accept-Encoding", "gzip"));
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed.body()))) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .isEqualTo(body("q", SELECT, "chunked", chunked));
+        }
+    }
+
     @Test
     void rowsLeaveWhileLaterOnesAreStillComputed() throws Exception {
         java.util.concurrent.CountDownLatch seen = new java.util.concurrent.CountDownLatch(1);

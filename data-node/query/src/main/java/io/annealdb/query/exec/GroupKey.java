@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * What makes one series of the answer: a measurement, and the values of the tags grouped by. Both
@@ -74,9 +75,16 @@ public final class GroupKey implements Comparable<GroupKey> {
 
     /** The group of a series. */
     public static GroupKey of(SeriesKey series, List<String> tags) {
+        return by(tags).apply(series);
+    }
+
+    /** The same of many series; for one thread. */
+    public static Function<SeriesKey, GroupKey> by(List<String> tags) {
         GroupText text = new GroupText(tags);
-        text.read(series);
-        return text.key();
+        return series -> {
+            text.read(series);
+            return text.key();
+        };
     }
 
     /** Whether a series of the measurement belongs to the group. */

@@ -10,6 +10,7 @@ final class GroupNumbers {
     private GroupKey[] keys = new GroupKey[8];
     private int[] hashes = new int[8]; // of the keys, which lie all over the heap
     private int size;
+    private int found = -1; // last
     private long bytes;
     private int[] table = new int[16]; // number + 1 at each hash place; 0 is free
 
@@ -28,7 +29,11 @@ final class GroupNumbers {
 
     /** The number of a group, -1 if it has none. */
     int find(GroupKey key) {
-        return table[place(key)] - 1;
+        // An answer mostly asks for them in the order in which they were met.
+        int next = found + 1;
+        int number = next < size && keys[next] == key ? next : table[place(key)] - 1;
+        found = number;
+        return number;
     }
 
     /** The same of a group that need not have a key yet. */

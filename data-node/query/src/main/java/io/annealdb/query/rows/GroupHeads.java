@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The groups of a statement in the order of the answer, and the rows of each, or the first ones:
@@ -38,6 +39,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
 
     private final List<MeasurementRead> reads;
     private final List<String> tags;
+    private final Function<SeriesKey, GroupKey> groupOf;
     private final boolean ascending;
     private final Set<GroupKey> wanted;
     private final StoredColumns columns;
@@ -87,6 +89,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
             QueryContext context) {
         this.reads = reads;
         this.tags = SeriesGroups.sortedDimensions(bound);
+        this.groupOf = GroupKey.by(tags);
         this.ascending = bound.select().ascending();
         this.wanted = wanted;
         this.columns = columns;
@@ -202,7 +205,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
         if (!run.series().equals(series)) {
             series = run.series();
             rows = 0;
-            GroupKey key = GroupKey.of(series, tags);
+            GroupKey key = groupOf.apply(series);
             boolean inTurn =
                     (from == null || !isBefore(key, from)) && (rest == null || isBefore(key, rest));
             group = inTurn && (wanted == null || wanted.contains(key)) ? key : null;

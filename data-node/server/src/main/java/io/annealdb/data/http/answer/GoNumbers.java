@@ -12,13 +12,17 @@ final class GoNumbers {
 
     private GoNumbers() {}
 
-    /** As {@link #json}; a whole number, as most measured ones are, costs no string. */
+    /** As {@link #json}, without a string for the usual ones. */
     static void putJson(double value, TextBuffer out) {
         long whole = (long) value;
         boolean asWhole =
                 whole == value && Math.abs(whole) < WHOLE_END && !(whole == 0 && negative(value));
         if (asWhole) {
             out.putNumber(whole);
+        } else if (whole != value && Math.abs(value) >= PLAIN_MIN && Math.abs(value) < WHOLE_END) {
+            ShortestDecimal decimal = ShortestDecimal.of(value);
+            out.putAscii(value < 0 ? "-" : "");
+            out.putFraction(decimal.digits(), -decimal.exponent());
         } else {
             out.putAscii(json(value));
         }

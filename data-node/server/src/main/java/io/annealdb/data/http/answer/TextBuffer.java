@@ -12,6 +12,8 @@ class TextBuffer {
 
     protected int size;
 
+    private final byte[] fraction = new byte[32];
+
     /**
      * @param firstBytes room to begin with, at least 1
      */
@@ -84,6 +86,26 @@ class TextBuffer {
             left /= 10;
         }
         size += digits;
+    }
+
+    /**
+     * A number with a decimal point, and a zero before it if there is no other digit.
+     *
+     * @param digits positive
+     * @param decimals how many of them stand after the point: 1 to 24
+     */
+    final void putFraction(long digits, int decimals) {
+        int at = fraction.length;
+        long left = digits;
+        for (int i = 0; i < decimals; i++, left /= 10) {
+            fraction[--at] = (byte) ('0' + left % 10);
+        }
+        fraction[--at] = '.';
+        do {
+            fraction[--at] = (byte) ('0' + left % 10);
+            left /= 10;
+        } while (left > 0);
+        put(fraction, at, fraction.length - at);
     }
 
     final void put(byte[] bytes, int from, int length) {

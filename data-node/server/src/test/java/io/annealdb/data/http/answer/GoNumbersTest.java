@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.line.ShortestDecimal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,20 @@ class GoNumbersTest {
     })
     void jsonIsInTheLettersOfGo(double value, String text) {
         assertThat(GoNumbers.json(value)).isEqualTo(text);
+    }
+
+    @Test
+    void aFloatIsWrittenIntoABufferAsIntoAString() {
+        Random random = new Random(1);
+        TextBuffer out = new TextBuffer(1);
+        for (int i = 0; i < 100_000; i++) {
+            double digits = i % 2 == 0 ? random.nextDouble() - 0.5 : random.nextInt(2_000) - 1_000;
+            double value = digits * Math.pow(10, random.nextInt(34) - 11);
+            out.clear();
+            GoNumbers.putJson(value, out);
+            assertThat(new String(out.bytes(), 0, out.size(), StandardCharsets.US_ASCII))
+                    .isEqualTo(GoNumbers.json(value));
+        }
     }
 
     @ParameterizedTest

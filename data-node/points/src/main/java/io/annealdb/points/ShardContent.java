@@ -21,6 +21,15 @@ public interface ShardContent extends NameSource {
         return NameSource.fieldsOf(measurements(predicate), this::fields);
     }
 
+    /** The names of the series that have a visible point in a range of time, both ends included. */
+    default NameSource namesBetween(long minTime, long maxTime) {
+        return new ScannedNames(
+                this::fieldsByMeasurement,
+                (scan, each) -> parts(scan, 1).forEach(part -> part.rows().forEachRemaining(each)),
+                minTime,
+                maxTime);
+    }
+
     /** What a scan of so much time would read; reads nothing. */
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);
 

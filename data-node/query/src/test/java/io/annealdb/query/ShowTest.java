@@ -147,7 +147,8 @@ class ShowTest {
     void seriesAreListedWhateverRoomThereIs() {
         assertThat(rows("SHOW SERIES")).isEqualTo(4);
         assertThat(rows("SHOW TAG VALUES WITH KEY = h")).isEqualTo(3);
-        assertThatThrownBy(() -> rows("SHOW SERIES WHERE time > 4000"))
+        assertThat(rows("SHOW SERIES FROM cpu WHERE time >= 4000")).isEqualTo(1);
+        assertThatThrownBy(() -> rows("SHOW TAG KEYS"))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("name measurements in FROM");
     }

@@ -102,6 +102,29 @@ public sealed interface Question<A> {
     }
 
     /**
+     * About the series that have a point in a range of time.
+     *
+     * @param minTime ns, included
+     * @param maxTime ns, included
+     */
+    record InTime<A>(Names<A> names, long minTime, long maxTime) implements Question<A> {
+        @Override
+        public A answer(ShardContent copy, Means means) {
+            return names.answer(copy.namesBetween(minTime, maxTime));
+        }
+
+        @Override
+        public A ofNothing() {
+            return names.ofNothing();
+        }
+
+        @Override
+        public InTime<A> within(long bytesMax) {
+            return new InTime<>(names.within(bytesMax), minTime, maxTime);
+        }
+    }
+
+    /**
      * Measurements with a series that matches.
      *
      * @param max only the first so many are needed; more may come

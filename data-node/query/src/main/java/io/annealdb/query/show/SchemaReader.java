@@ -77,6 +77,7 @@ final class SchemaReader implements AutoCloseable {
         this.open = new OpenShards(shards, context, min, max);
         this.names =
                 new NamesInTime(
+                        open,
                         split.min() == null ? Long.MIN_VALUE : min,
                         split.max() == null ? Long.MAX_VALUE : max);
     }
@@ -200,10 +201,7 @@ final class SchemaReader implements AutoCloseable {
             List<Source.Measurement> sources, UnaryOperator<SeriesPredicate> change) {
         List<PagedNames.Source<SeriesKey>> all = new ArrayList<>();
         forEachPlace(
-                sources,
-                change,
-                (shards, predicate) ->
-                        all.addAll(names.series(open, shards, predicate, context::hold)));
+                sources, change, (shards, predicate) -> all.add(names.series(shards, predicate)));
         return new PagedNames<>(all, context);
     }
 
@@ -242,7 +240,10 @@ final class SchemaReader implements AutoCloseable {
                 sources,
                 UnaryOperator.identity(),
                 (shards, predicate) ->
-                        names.tagKeys(open, shards, predicate, tags -> tags.forEach(found)));
+                        names.ask(
+                                shards,
+                                new Question.TagKeys(predicate),
+                                tags -> tags.forEach(found)));
         return out;
     }
 
@@ -259,7 +260,7 @@ final class SchemaReader implements AutoCloseable {
                     Set<String> wanted =
                             keys.named().orElseGet(() -> picked(keys, shards, predicate));
                     if (!wanted.isEmpty()) {
-                        all.addAll(names.tagValues(open, shards, predicate, wanted, context::hold));
+                        all.add(names.tagValues(shards, predicate, wanted));
                     }
                 });
         return new PagedNames<>(all, context);

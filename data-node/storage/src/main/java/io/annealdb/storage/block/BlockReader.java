@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -46,6 +47,29 @@ public final class BlockReader {
     /** A run over one block, which is read when a merge comes to it. */
     public Run run(int block, int[] columnsOfLanes) {
         return new BlockRun(this, block, columnsOfLanes);
+    }
+
+    /**
+     * Whether a block has a row in a range of time, both ends included. It is read only if the
+     * range lies between its first and last row.
+     *
+     * @throws DamagedException if the block is not what was written
+     */
+    public boolean hasRowBetween(int block, long minTime, long maxTime) {
+        long first = file.minTime(block);
+        long last = file.maxTime(block);
+        if (first >= minTime || last <= maxTime) {
+            return first <= maxTime && last >= minTime;
+        }
+        arrays.takeBack();
+        long[] times = array(file.rows(block));
+        try {
+            decoder(block).times(times);
+        } catch (MalformedException e) {
+            throw file.damagedBlock(block, e);
+        }
+        int found = Arrays.binarySearch(times, 0, file.rows(block), minTime);
+        return found >= 0 || times[~found] <= maxTime;
     }
 
     long[] array(int length) {

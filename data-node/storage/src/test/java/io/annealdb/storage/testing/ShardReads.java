@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,6 +50,7 @@ public final class ShardReads {
             assertThat(firstRows(view, fields, false)).isEqualTo(ends(rows, TreeMap::lastEntry));
             assertThat(tallies(view, fields, true)).isEqualTo(tallies(view, fields, false));
             assertTagsAreThoseOfSeries(view);
+            assertSeriesInTime(view, visible.keySet());
             assertThat(view.series(new SeriesPredicate.Every()))
                     .containsExactlyElementsOf(
                             visible.keySet().stream()
@@ -85,6 +87,25 @@ public final class ShardReads {
                         new SeriesPredicate.Every(), fields, 5, RandomRows.TIMES - 50, true);
         view.parts(scan, 3).forEach(part -> part.read(tallies));
         return tallies.all();
+    }
+
+    /** Of ranges that lie within blocks, cut them, and hold whole files. */
+    private static void assertSeriesInTime(ShardView view, Set<ModelShard.Place> visible) {
+        Random random = new Random(visible.size());
+        for (int length : new int[] {0, 2, 30, RandomRows.TIMES}) {
+            long first = random.nextInt(RandomRows.TIMES) - length / 2;
+            long last = first + length;
+            assertThat(
+                            view.namesBetween(first, last)
+                                    .series(new SeriesPredicate.Every(), Page.Wanted.all())
+                                    .names())
+                    .isEqualTo(
+                            visible.stream()
+                                    .filter(place -> first <= place.time() && place.time() <= last)
+                                    .map(ModelShard.Place::series)
+                                    .distinct()
+                                    .toList());
+        }
     }
 
     private static void assertTagsAreThoseOfSeries(ShardView view) {

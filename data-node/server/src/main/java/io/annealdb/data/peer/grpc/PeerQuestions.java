@@ -9,6 +9,7 @@ import io.annealdb.data.peer.shortcall.ShortCalls;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ScannedNames;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.ShardId;
@@ -75,6 +76,13 @@ final class PeerQuestions {
         if (question instanceof Question.SeriesCount count) {
             return (A) count(shard, count, asItIs);
         }
+        if (question instanceof Question.InTime<A> inTime) {
+            return inTime(shard, inTime, asItIs);
+        }
+        return names(shard, question, asItIs);
+    }
+
+    private <A> A names(ShardId shard, Question<A> question, boolean asItIs) {
         NamesRequest request = QuestionMessages.encode(shard, question, asItIs);
         if (QuestionMessages.isPaged(question)) {
             return QuestionMessages.decodeAnswer(question, inParts(request));
@@ -93,6 +101,29 @@ final class PeerQuestions {
                 measurement.isEmpty()
                         ? Map.of()
                         : ask(shard, new Question.Fields(measurement), asItIs));
+    }
+
+    /** A peer of an earlier release does not know the question: its rows tell the names. */
+    private <A> A inTime(ShardId shard, Question.InTime<A> question, boolean asItIs) {
+        try {
+            return names(shard, question, asItIs);
+        } catch (PeerException e) {
+            if (!GrpcPeer.isRejected(e)) {
+                throw e;
+            }
+        }
+        return question.names()
+                .answer(
+                        new ScannedNames(
+                                where ->
+                                        ask(shard, new Question.FieldsByMeasurement(where), asItIs),
+                                (scan, each) -> {
+                                    try (ColumnStream rows = peer.scan(shard, scan, asItIs)) {
+                                        rows.forEachRemaining(each);
+                                    }
+                                },
+                                question.minTime(),
+                                question.maxTime()));
     }
 
     /** In the two questions that peers of all releases know. */
@@ -249,7 +280,8 @@ final class PeerQuestions {
         } catch (InvalidProtocolBufferException e) {
             throw Failures.peer(node, e);
         } catch (PeerException e) {
-            if (!GrpcPeer.isUnknownCall(e)) {
+            boolean unknownQuestion = question instanceof Question.InTime && GrpcPeer.isRejected(e);
+            if (!unknownQuestion && !GrpcPeer.isUnknownCall(e)) {
                 throw e;
             }
             return false;

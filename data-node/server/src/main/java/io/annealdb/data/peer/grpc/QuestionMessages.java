@@ -192,11 +192,16 @@ final class QuestionMessages {
     @SuppressWarnings("unchecked") // a form fits its kind
     private static <A> Form<Question<A>, A> form(Question<A> question) {
         for (Form<?, ?> form : FORMS) {
-            if (form.kind.isInstance(question)) {
+            if (form.kind.isInstance(answered(question))) {
                 return (Form<Question<A>, A>) form;
             }
         }
         throw new IllegalArgumentException("no message for " + question.getClass());
+    }
+
+    /** The question whose form the answer has. */
+    private static <A> Question<A> answered(Question<A> question) {
+        return question instanceof Question.InTime<A> inTime ? inTime.names() : question;
     }
 
     /** Whether the answer may be longer than one message. */
@@ -225,7 +230,7 @@ final class QuestionMessages {
 
     /** Whether the answers of so many shards are expected to fit into a short call. */
     static boolean isShort(Question<?> question, int shards) {
-        Question<?> asked = unwrapped(question);
+        Question<?> asked = answered(unwrapped(question));
         long pageBytes = 0;
         if (asked instanceof Question.Series series) {
             pageBytes = series.wanted().bytesMax();
@@ -236,12 +241,26 @@ final class QuestionMessages {
     }
 
     private static <A> void encode(Question<A> question, NamesRequest.Builder out) {
-        form(question).encode.accept(question, out);
+        if (question instanceof Question.InTime<A> inTime) {
+            encode(
+                    inTime.names(),
+                    out.getInTimeBuilder()
+                            .setMinTime(inTime.minTime())
+                            .setMaxTime(inTime.maxTime())
+                            .getNamesBuilder());
+        } else {
+            form(question).encode.accept(question, out);
+        }
     }
 
     static Question<?> decode(NamesRequest request) {
         if (request.hasFewRows()) {
             return PlannedScanMessages.decode(request);
+        }
+        if (request.hasInTime()
+                && decode(request.getInTime().getNames()) instanceof Question.Names<?> names) {
+            return new Question.InTime<>(
+                    names, request.getInTime().getMinTime(), request.getInTime().getMaxTime());
         }
         for (Form<?, ?> form : FORMS) {
             if (form.sentAs == request.getQuestionCase()) {
@@ -261,7 +280,7 @@ final class QuestionMessages {
      * @param parts at least one
      */
     static <A> A decodeAnswer(Question<A> question, List<NamesReply> parts) {
-        return form(question).decodeAnswer.apply(question, parts);
+        return form(question).decodeAnswer.apply(answered(question), parts);
     }
 
     /** The answer of one among several shards. */

@@ -94,6 +94,10 @@ class QuestionMessagesTest {
         travels(
                 new Question.FieldsByMeasurement(SOME),
                 new TreeMap<>(Map.of("cpu", Map.of("v", Set.of(FieldType.FLOAT)))));
+        travels(
+                new Question.InTime<>(
+                        new Question.Series(SOME, new Page.Wanted<>(null, 100)), -5, 5),
+                new Page<>(List.of(KEY), true));
         travels(new Question.Cost(SOME, -5, 5), new ScanCost(1, 2, 3, 4, 5));
         assertThat(sent)
                 .contains(Question.class.getPermittedSubclasses())

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesColumns;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -210,6 +212,23 @@ public final class LocalView extends IndexedNames implements ShardView {
                     }
                 });
         return found;
+    }
+
+    @Override
+    public NameSource namesBetween(long minTime, long maxTime) {
+        SeriesInTime inTime = new SeriesInTime(snapshot, index, minTime, maxTime);
+        return new IndexedNames(index) {
+            @Override
+            public RoaringBitmap visible(SeriesPredicate predicate) {
+                return inTime.among(select(predicate));
+            }
+
+            @Override
+            public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
+                    SeriesPredicate predicate) {
+                return NameSource.fieldsOf(measurements(predicate), LocalView.this::fields);
+            }
+        };
     }
 
     @Override

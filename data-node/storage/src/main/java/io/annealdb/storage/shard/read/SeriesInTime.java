@@ -1,0 +1,132 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.Delete;
+import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.BlockReader;
+import io.annealdb.storage.block.SeriesFinder;
+import io.annealdb.storage.cache.CacheRuns;
+import io.annealdb.storage.cache.CachedSeries;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.merge.ColumnArrays;
+import io.annealdb.storage.shard.state.ShardFile;
+import io.annealdb.storage.shard.state.Snapshot;
+import java.util.BitSet;
+import org.roaringbitmap.IntIterator;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Finds the series of a snapshot that have a visible point in a range of time. Mostly the times of
+ * a file or a block tell that; values are read only where a delete may hide them. For one thread.
+ *
+ * @param minTime ns, included
+ * @param maxTime ns, included
+ */
+record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long maxTime) {
+    /** So few series are looked for in a cache by their keys, rather than all of it listed. */
+    private static final int LISTED_MIN = 256;
+
+    /**
+     * @param series their numbers; used up
+     */
+    RoaringBitmap among(RoaringBitmap series) {
+        RoaringBitmap found = new RoaringBitmap();
+        if (minTime > maxTime) {
+            return found;
+        }
+        RoaringBitmap doubtful = reachedByDeletes(series);
+        series.andNot(doubtful);
+        for (ShardFile file : snapshot.files()) {
+            found.or(inFile(file.file(), series));
+            series.andNot(found);
+        }
+        for (Snapshot.Part cache : snapshot.caches()) {
+            found.or(inCache(cache, series));
+            series.andNot(found);
+        }
+        found.or(afterDeletes(doubtful));
+        return found;
+    }
+
+    private RoaringBitmap reachedByDeletes(RoaringBitmap series) {
+        RoaringBitmap reached = new RoaringBitmap();
+        for (Delete delete : snapshot.deletes()) {
+            if (delete.minTime() <= maxTime && delete.maxTime() >= minTime) {
+                reached.or(index.select(delete.series()));
+            }
+        }
+        reached.and(series);
+        return reached;
+    }
+
+    private RoaringBitmap inFile(BlockFile file, RoaringBitmap series) {
+        long first = file.summary().minTime();
+        long last = file.summary().maxTime();
+        if (first > maxTime || last < minTime) {
+            return new RoaringBitmap();
+        }
+        RoaringBitmap held = RoaringBitmap.and(series, file.ids());
+        return first >= minTime && last <= maxTime ? held : inBlocks(file, held);
+    }
+
+    /** In the order of the file, so that blocks are read together. */
+    private RoaringBitmap inBlocks(BlockFile file, RoaringBitmap series) {
+        BitSet places = new BitSet();
+        SeriesFinder finder = file.finder();
+        for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
+            places.set(finder.place(ids.next()));
+        }
+        RoaringBitmap found = new RoaringBitmap();
+        BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
+        for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
+            int end = file.firstBlockAt(place + 1);
+            for (int block = file.firstBlockAt(place); block < end; block++) {
+                if (reader.hasRowBetween(block, minTime, maxTime)) {
+                    found.add(file.idAt(place));
+                    break;
+                }
+            }
+        }
+        return found;
+    }
+
+    private RoaringBitmap inCache(Snapshot.Part cache, RoaringBitmap series) {
+        RoaringBitmap found = new RoaringBitmap();
+        if (series.getCardinality() < LISTED_MIN) {
+            index.forEachKey(series, (key, id) -> addIfInTime(cache, cache.held(key), found));
+        } else {
+            cache.cache()
+                    .forEachSeries(
+                            held -> {
+                                if (series.contains(held.id())) {
+                                    addIfInTime(cache, held, found);
+                                }
+                            });
+        }
+        return found;
+    }
+
+    /**
+     * @param held null if the cache has nothing of the series
+     */
+    private void addIfInTime(Snapshot.Part cache, CachedSeries held, RoaringBitmap found) {
+        if (held != null
+                && CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0) {
+            found.add(held.id());
+        }
+    }
+
+    private RoaringBitmap afterDeletes(RoaringBitmap series) {
+        RoaringBitmap found = new RoaringBitmap();
+        SeriesReader reader = new SeriesReader(snapshot);
+        SeriesReader.Wanted wanted = new SeriesReader.Wanted(minTime, maxTime, true, false);
+        index.forEachKey(
+                series,
+                (key, id) -> {
+                    reader.startAll(key, id, wanted);
+                    if (reader.next()) {
+                        found.add(id);
+                    }
+                });
+        return found;
+    }
+}

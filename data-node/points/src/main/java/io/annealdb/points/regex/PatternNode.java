@@ -12,8 +12,7 @@ public sealed interface PatternNode {
         /** A character that stands for itself. */
         public static Letter of(int character, boolean anyCase) {
             int folded = folded(character);
-            return new Letter(
-                    anyCase ? other -> folded(other) == folded : other -> other == character);
+            return new Letter(anyCase ? other -> folded(other) == folded : new Exactly(character));
         }
 
         private static int folded(int character) {
@@ -39,6 +38,14 @@ public sealed interface PatternNode {
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(e.getDescription() + ": " + java, e);
             }
+        }
+    }
+
+    /** The kind of a letter that is one character. */
+    record Exactly(int character) implements IntPredicate {
+        @Override
+        public boolean test(int other) {
+            return other == character;
         }
     }
 

@@ -18,7 +18,7 @@ final class Program {
     /** A letter of the kind leads on; without a kind, a place does, or nothing is needed. */
     record Step(IntPredicate letter, PlaceKind place, int next, int other) {}
 
-    private static final int NONE = -1;
+    static final int NONE = -1;
 
     private final List<Step> steps = new ArrayList<>();
     private int start;
@@ -46,6 +46,11 @@ final class Program {
 
     Step step(int number) {
         return steps.get(number);
+    }
+
+    /** Whether a repetition without end begins at a step: all others lead to earlier ones. */
+    boolean loopsAt(int number) {
+        return steps.get(number).next() >= number;
     }
 
     private int add(Step step) {

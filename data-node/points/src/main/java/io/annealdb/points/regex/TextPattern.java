@@ -1,5 +1,7 @@
 package io.annealdb.points.regex;
 
+import java.util.List;
+
 /**
  * A regular expression, in the part of Java's syntax that Go's can be written in. It is its text:
  * that is what travels to other nodes and lies in their logs. Any thread may use it.
@@ -8,6 +10,7 @@ public final class TextPattern {
     private final String text;
     private final Program program;
     private volatile Automaton automaton;
+    private volatile List<Prefix> prefixes; // null until asked for
 
     private TextPattern(String text, Program program) {
         this.text = text;
@@ -34,6 +37,14 @@ public final class TextPattern {
 
     public String text() {
         return text;
+    }
+
+    /** Every text that matches has one of these; the empty one where nothing is known. */
+    public List<Prefix> prefixes() {
+        if (prefixes == null) {
+            prefixes = Prefix.of(program);
+        }
+        return prefixes;
     }
 
     /** Whether some part of a text matches. */

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextPatternTest {
@@ -53,8 +54,36 @@ class TextPatternTest {
                 assertThat(ours.find(text))
                         .as("seed %d: %s in \"%s\"", seed, pattern, text)
                         .isEqualTo(java.matcher(text).find());
+                if (ours.find(text)) {
+                    assertThat(ours.prefixes())
+                            .as("seed %d: %s in \"%s\"", seed, pattern, text)
+                            .anyMatch(
+                                    prefix ->
+                                            prefix.whole()
+                                                    ? text.equals(prefix.text())
+                                                    : text.startsWith(prefix.text()));
+                }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "^(a|bc)\\z, a$ bc$",
+        "^a(1|2)?\\z, a$ a1$ a2$",
+        "^web-\\d+\\z, web-",
+        "^a|^b\\z, a b$",
+        "^ab*c, a",
+        "^a|b, ''",
+        "a\\z, ''",
+        "(?iu)^a, ''",
+        "(?m)^a, ''",
+        "^(a|b){40}, ''"
+    })
+    void itKnowsHowWhatItMatchesBegins(String pattern, String prefixes) {
+        assertThat(TextPattern.compile(pattern).prefixes())
+                .extracting(prefix -> prefix.text() + (prefix.whole() ? "$" : ""))
+                .containsExactlyInAnyOrder(prefixes.split(" "));
     }
 
     /** Whoever tries one way after the other does not live to see the end of these. */

@@ -2,11 +2,14 @@ package io.annealdb.storage.index;
 
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.KeySort;
+import io.annealdb.points.regex.Prefix;
+import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.series.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -178,13 +181,14 @@ final class NamePostings implements Names {
     }
 
     @Override
-    public RoaringBitmap ofAny(Predicate<String> wanted) {
+    public RoaringBitmap matching(TextPattern pattern) {
+        List<Prefix> prefixes = pattern.prefixes();
+        IntStream candidates =
+                prefixes.size() < count && prefixes.stream().allMatch(Prefix::whole)
+                        ? prefixes.stream().mapToInt(prefix -> find(prefix.text()))
+                        : IntStream.range(0, count);
         RoaringBitmap found = new RoaringBitmap();
-        for (int at = 0; at < count; at++) {
-            if (wanted.test(name(at))) {
-                addTo(found, at);
-            }
-        }
+        candidates.filter(at -> at >= 0 && pattern.find(name(at))).forEach(at -> addTo(found, at));
         return found;
     }
 

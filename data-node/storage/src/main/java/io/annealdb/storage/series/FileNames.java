@@ -1,8 +1,11 @@
 package io.annealdb.storage.series;
 
+import io.annealdb.points.regex.Prefix;
+import io.annealdb.points.regex.TextPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -56,16 +59,27 @@ final class FileNames implements Names {
     }
 
     @Override
-    public RoaringBitmap ofAny(Predicate<String> wanted) {
+    public RoaringBitmap matching(TextPattern pattern) {
+        Map<byte[], Boolean> wholeByTerm = new TreeMap<>(Arrays::compareUnsigned);
+        for (Prefix prefix : pattern.prefixes()) {
+            wholeByTerm.merge(
+                    Terms.named(start, prefix.text()), prefix.whole(), Boolean::logicalAnd);
+        }
         RoaringBitmap found = new RoaringBitmap();
         TableCursor cursor = table.cursor();
-        for (boolean more = cursor.seek(start, start.length);
-                more && isOfKind(cursor);
-                more = cursor.next()) {
-            if (isName(cursor) && wanted.test(name(cursor))) {
-                Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
-            }
-        }
+        wholeByTerm.forEach(
+                (term, whole) -> {
+                    for (boolean more = cursor.seek(term, term.length);
+                            more
+                                    && startsWith(cursor, term)
+                                    && (!whole || cursor.length() == term.length);
+                            more = cursor.next()) {
+                        if (isName(cursor) && pattern.find(name(cursor))) {
+                            Numbers.addTo(
+                                    found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+                        }
+                    }
+                });
         return found;
     }
 
@@ -79,7 +93,7 @@ final class FileNames implements Names {
         byte[] first = after == null || hasPairs(after) ? start : Terms.named(start, after);
         TableCursor cursor = table.cursor();
         for (boolean more = cursor.seek(first, first.length);
-                more && isOfKind(cursor);
+                more && startsWith(cursor, start);
                 more = cursor.next()) {
             if (isName(cursor)
                     && Numbers.meet(series, cursor.bytes(), cursor.valueFrom(), cursor.valueTo())) {
@@ -95,9 +109,9 @@ final class FileNames implements Names {
         return name.chars().anyMatch(character -> character >= PAIRED);
     }
 
-    private boolean isOfKind(TableCursor cursor) {
-        return cursor.length() >= start.length
-                && Arrays.equals(cursor.key(), 0, start.length, start, 0, start.length);
+    private static boolean startsWith(TableCursor cursor, byte[] term) {
+        return cursor.length() >= term.length
+                && Arrays.equals(cursor.key(), 0, term.length, term, 0, term.length);
     }
 
     /** The first of a tag stands for the tag itself; an empty measurement is a name. */

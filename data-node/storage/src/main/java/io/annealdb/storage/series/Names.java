@@ -1,6 +1,6 @@
 package io.annealdb.storage.series;
 
-import java.util.function.Predicate;
+import io.annealdb.points.regex.TextPattern;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Texts, and which series have each: the measurements, or the values of a tag. */
@@ -11,8 +11,8 @@ public interface Names {
     /** The series that have a name; a bitmap of the caller's own. */
     RoaringBitmap of(String name);
 
-    /** The series of all names that are wanted; a bitmap of the caller's own. */
-    RoaringBitmap ofAny(Predicate<String> wanted);
+    /** The series of all names that match; a bitmap of the caller's own. */
+    RoaringBitmap matching(TextPattern pattern);
 
     /** The series that have any; not to be changed. */
     RoaringBitmap ofAll();

@@ -1,7 +1,7 @@
 package io.annealdb.storage.series;
 
 import io.annealdb.points.SeriesPredicate;
-import java.util.function.Predicate;
+import io.annealdb.points.regex.TextPattern;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Finds the series that a predicate means by their names, so that none is looked at. */
@@ -14,7 +14,7 @@ public final class Selection {
             return series.measurements().of(is.name());
         }
         if (predicate instanceof SeriesPredicate.MeasurementMatches matches) {
-            return series.measurements().ofAny(matches.pattern()::find);
+            return series.measurements().matching(matches.pattern());
         }
         if (predicate instanceof SeriesPredicate.SeriesIs is) {
             int number = series.find(is.key());
@@ -26,7 +26,7 @@ public final class Selection {
                     : series.values(is.tag()).of(is.value());
         }
         if (predicate instanceof SeriesPredicate.TagMatches matches) {
-            return matching(matches.tag(), matches.pattern()::find, series);
+            return matching(matches.tag(), matches.pattern(), series);
         }
         if (predicate instanceof SeriesPredicate.Not not) {
             return RoaringBitmap.andNot(series.numbers(), of(not.inner(), series));
@@ -55,9 +55,9 @@ public final class Selection {
     }
 
     /** A missing tag counts as the empty text. */
-    private static RoaringBitmap matching(String tag, Predicate<String> wanted, SeriesSet series) {
-        RoaringBitmap found = series.values(tag).ofAny(wanted);
-        if (wanted.test("")) {
+    private static RoaringBitmap matching(String tag, TextPattern pattern, SeriesSet series) {
+        RoaringBitmap found = series.values(tag).matching(pattern);
+        if (pattern.find("")) {
             found.or(without(tag, series));
         }
         return found;

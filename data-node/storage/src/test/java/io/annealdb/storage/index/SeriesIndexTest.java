@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -450,15 +451,32 @@ class SeriesIndexTest {
         assertThat(none.get(key(1).bytes())).isEqualTo(-1);
     }
 
+    /** Some are looked up by their prefixes, others tried on every name. */
+    private static TextPattern pattern(Random random, String name) {
+        List<String> forms =
+                List.of(
+                        "^$|N#",
+                        "[12]",
+                        "^N#$",
+                        "^(N#|N##|x|)$",
+                        "^N#",
+                        "^N##$|^N#.|^N#$",
+                        "^N#(#)*$");
+        String form = forms.get(random.nextInt(forms.size())).replace("N", name);
+        return TextPattern.compile(
+                Pattern.compile("#").matcher(form).replaceAll(digit -> "" + random.nextInt(4)));
+    }
+
     private static SeriesPredicate predicate(Random random, int depth) {
         return switch (random.nextInt(depth == 0 ? 7 : 10)) {
             case 0 -> new SeriesPredicate.Every();
             case 1 -> new SeriesPredicate.MeasurementIs("m" + random.nextInt(9));
-            case 2 -> new SeriesPredicate.MeasurementMatches(TextPattern.compile("m[0-2]"));
+            case 2 -> new SeriesPredicate.MeasurementMatches(pattern(random, "m"));
             case 3 -> new SeriesPredicate.TagIs("host", random.nextBoolean() ? "" : "h3");
             case 4 ->
-                    new SeriesPredicate.TagMatches(
-                            "dc", TextPattern.compile(random.nextBoolean() ? "^$|d1" : "[12]"));
+                    random.nextBoolean()
+                            ? new SeriesPredicate.TagMatches("dc", pattern(random, "d"))
+                            : new SeriesPredicate.TagMatches("host", pattern(random, "h"));
             case 5 -> new SeriesPredicate.TagIs("nothing", random.nextBoolean() ? "" : "x");
             case 6 -> new SeriesPredicate.SeriesIs(key(random.nextInt(400)));
             case 7 -> new SeriesPredicate.Not(predicate(random, depth - 1));

@@ -70,7 +70,12 @@ public sealed interface SeriesPredicate {
 
         @Override
         public boolean matches(SeriesKey series) {
-            return parts.stream().allMatch(part -> part.matches(series));
+            for (SeriesPredicate part : parts) {
+                if (!part.matches(series)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -81,7 +86,12 @@ public sealed interface SeriesPredicate {
 
         @Override
         public boolean matches(SeriesKey series) {
-            return parts.stream().anyMatch(part -> part.matches(series));
+            for (SeriesPredicate part : parts) {
+                if (part.matches(series)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 }

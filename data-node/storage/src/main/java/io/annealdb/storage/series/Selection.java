@@ -2,6 +2,7 @@ package io.annealdb.storage.series;
 
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.TextPattern;
+import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Finds the series that a predicate means by their names, so that none is looked at. */
@@ -32,19 +33,44 @@ public final class Selection {
             return RoaringBitmap.andNot(series.numbers(), of(not.inner(), series));
         }
         if (predicate instanceof SeriesPredicate.All every) {
-            return ofAll(every, series);
+            return ofAll(every.parts(), series);
         }
         if (predicate instanceof SeriesPredicate.Any any) {
-            RoaringBitmap found = new RoaringBitmap();
-            any.parts().forEach(part -> found.or(of(part, series)));
-            return found;
+            return ofAny(any, series);
         }
         return series.numbers().clone();
     }
 
-    private static RoaringBitmap ofAll(SeriesPredicate.All every, SeriesSet series) {
+    /**
+     * What parts that follow one another begin with is selected once: the measurement of many
+     * deletes.
+     */
+    private static RoaringBitmap ofAny(SeriesPredicate.Any any, SeriesSet series) {
+        RoaringBitmap found = new RoaringBitmap();
+        SeriesPredicate first = null;
+        RoaringBitmap ofFirst = null;
+        for (SeriesPredicate part : any.parts()) {
+            if (part instanceof SeriesPredicate.All all && all.parts().size() > 1) {
+                if (!all.parts().get(0).equals(first)) {
+                    first = all.parts().get(0);
+                    ofFirst = of(first, series);
+                }
+                if (!ofFirst.isEmpty()) {
+                    found.or(
+                            RoaringBitmap.and(
+                                    ofFirst,
+                                    ofAll(all.parts().subList(1, all.parts().size()), series)));
+                }
+            } else {
+                found.or(of(part, series));
+            }
+        }
+        return found;
+    }
+
+    private static RoaringBitmap ofAll(List<SeriesPredicate> parts, SeriesSet series) {
         RoaringBitmap found = null;
-        for (SeriesPredicate part : every.parts()) {
+        for (SeriesPredicate part : parts) {
             if (found == null) {
                 found = of(part, series);
             } else if (!found.isEmpty() && !(part instanceof SeriesPredicate.Every)) {

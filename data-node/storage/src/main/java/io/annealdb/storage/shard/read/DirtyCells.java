@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
@@ -150,11 +151,13 @@ final class DirtyCells {
         }
     }
 
-    void markHidden(CachedSeries series, Delete delete) {
-        long from = Math.max(delete.minTime(), series.minTime());
-        long to = Math.min(delete.maxTime(), series.maxTime());
-        if (from <= to && delete.series().matches(series.key())) {
-            mark(GridGeometry.bucket(hash.series(series.key())), from, to);
+    void markHidden(CachedSeries series, DeleteIndex deletes) {
+        for (Delete delete : deletes.of(series.key())) {
+            long from = Math.max(delete.minTime(), series.minTime());
+            long to = Math.min(delete.maxTime(), series.maxTime());
+            if (from <= to) {
+                mark(bucketOf(series.key()), from, to);
+            }
         }
     }
 }

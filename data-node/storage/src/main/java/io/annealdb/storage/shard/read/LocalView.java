@@ -201,7 +201,9 @@ public final class LocalView extends IndexedNames implements ShardView {
             }
         } else {
             keepHeld(found);
-            snapshot.deletes().forEach(delete -> doubtful.or(index.select(delete.series())));
+            if (hasDeletes()) {
+                doubtful.or(index.select(snapshot.kept().series(Long.MIN_VALUE, Long.MAX_VALUE)));
+            }
             doubtful.and(found);
         }
         index.forEachKey(

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
@@ -264,15 +265,17 @@ final class RunningSums {
 
     private void addDeletes(Snapshot snapshot) {
         List<Delete> deletes = snapshot.deletes();
-        for (int i = deletesSeen; i < deletes.size(); i++) {
-            Delete delete = deletes.get(i);
-            for (ShardFile file : snapshot.files()) {
-                dirty.markHidden(file.file(), delete);
-            }
-            for (Snapshot.Part part : snapshot.caches()) {
-                part.cache().forEachSeries(series -> dirty.markHidden(series, delete));
-            }
+        if (deletes.size() <= deletesSeen) {
+            return;
         }
-        deletesSeen = Math.max(deletesSeen, deletes.size());
+        List<Delete> added = deletes.subList(deletesSeen, deletes.size());
+        for (ShardFile file : snapshot.files()) {
+            added.forEach(delete -> dirty.markHidden(file.file(), delete));
+        }
+        DeleteIndex bySeries = new DeleteIndex(added);
+        for (Snapshot.Part part : snapshot.caches()) {
+            part.cache().forEachSeries(series -> dirty.markHidden(series, bySeries));
+        }
+        deletesSeen = deletes.size();
     }
 }

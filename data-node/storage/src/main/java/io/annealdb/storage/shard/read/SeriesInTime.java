@@ -1,6 +1,5 @@
 package io.annealdb.storage.shard.read;
 
-import io.annealdb.points.Delete;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.block.SeriesFinder;
@@ -33,7 +32,8 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         if (minTime > maxTime) {
             return found;
         }
-        RoaringBitmap doubtful = reachedByDeletes(series);
+        RoaringBitmap doubtful = index.select(snapshot.kept().series(minTime, maxTime));
+        doubtful.and(series);
         series.andNot(doubtful);
         for (ShardFile file : snapshot.files()) {
             found.or(inFile(file.file(), series));
@@ -45,17 +45,6 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         }
         found.or(afterDeletes(doubtful));
         return found;
-    }
-
-    private RoaringBitmap reachedByDeletes(RoaringBitmap series) {
-        RoaringBitmap reached = new RoaringBitmap();
-        for (Delete delete : snapshot.deletes()) {
-            if (delete.minTime() <= maxTime && delete.maxTime() >= minTime) {
-                reached.or(index.select(delete.series()));
-            }
-        }
-        reached.and(series);
-        return reached;
     }
 
     private RoaringBitmap inFile(BlockFile file, RoaringBitmap series) {

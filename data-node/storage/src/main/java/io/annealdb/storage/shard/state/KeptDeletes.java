@@ -1,7 +1,11 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
 import io.annealdb.points.Delete;
+import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
@@ -10,15 +14,17 @@ import io.annealdb.points.digest.SettledCells;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/**
- * The deletes that a log holds at one moment, in its order. Immutable.
- *
- * @param all the deletes alone
- * @param kept each with what settling asks of it
- */
-public record KeptDeletes(List<Delete> all, List<Kept> kept) {
-    public static final KeptDeletes NONE = new KeptDeletes(List.of(), List.of());
+/** The deletes that a log holds at one moment, in its order. Immutable. */
+public final class KeptDeletes {
+    public static final KeptDeletes NONE = new KeptDeletes(List.of());
+
+    private final List<Kept> kept;
+    private final List<Delete> all;
+
+    /** Made when a series is first asked for: a start adds the deletes one by one. */
+    private final Supplier<DeleteIndex> index;
 
     /**
      * A delete.
@@ -33,13 +39,20 @@ public record KeptDeletes(List<Delete> all, List<Kept> kept) {
         }
     }
 
-    public KeptDeletes {
-        all = List.copyOf(all);
-        kept = List.copyOf(kept);
+    private KeptDeletes(List<Kept> kept) {
+        this.kept = List.copyOf(kept);
+        this.all = Lists.transform(this.kept, Kept::delete);
+        this.index = Suppliers.memoize(() -> new DeleteIndex(all));
     }
 
-    private static KeptDeletes of(List<Kept> kept) {
-        return new KeptDeletes(kept.stream().map(Kept::delete).toList(), kept);
+    /** The deletes alone. */
+    public List<Delete> all() {
+        return all;
+    }
+
+    /** Each with what settling asks of it. */
+    public List<Kept> kept() {
+        return kept;
     }
 
     public int size() {
@@ -48,36 +61,30 @@ public record KeptDeletes(List<Delete> all, List<Kept> kept) {
 
     /** Those that may hide something of a series in a stretch of time. */
     public List<Delete> reaching(SeriesKey key, long from, long to) {
-        List<Delete> found = List.of();
-        for (Delete delete : all) {
-            if (delete.minTime() <= to
-                    && from <= delete.maxTime()
-                    && delete.series().matches(key)) {
-                if (found.isEmpty()) {
-                    found = new ArrayList<>();
-                }
-                found.add(delete);
-            }
-        }
-        return found;
+        return index.get().of(key, from, to);
+    }
+
+    /** All series of which they may hide something in a stretch of time. */
+    public SeriesPredicate series(long from, long to) {
+        return new SeriesPredicate.Any(
+                all.stream()
+                        .filter(delete -> delete.minTime() <= to && from <= delete.maxTime())
+                        .map(Delete::series)
+                        .toList());
     }
 
     KeptDeletes with(Delete delete, byte[] encoded, GridGeometry grid, ItemHash hash) {
-        List<Delete> longer = new ArrayList<>(all);
-        longer.add(delete);
-        List<Kept> more = new ArrayList<>(kept);
-        more.add(new Kept(delete, grid.cellsOf(delete), hash.delete(encoded)));
-        return new KeptDeletes(longer, more);
+        return with(List.of(new Kept(delete, grid.cellsOf(delete), hash.delete(encoded))));
     }
 
-    KeptDeletes with(List<Kept> behind) {
+    KeptDeletes with(List<Kept> later) {
         List<Kept> more = new ArrayList<>(kept);
-        more.addAll(behind);
-        return of(more);
+        more.addAll(later);
+        return new KeptDeletes(more);
     }
 
     public KeptDeletes without(Predicate<Kept> gone) {
-        return of(kept.stream().filter(gone.negate()).toList());
+        return new KeptDeletes(kept.stream().filter(gone.negate()).toList());
     }
 
     /** Those that have not settled. */

@@ -1,0 +1,137 @@
+package io.annealdb.points;
+
+import io.annealdb.points.regex.Prefix;
+import io.annealdb.points.regex.TextPattern;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the deletes of a series without trying each: whoever cleans up drops thousands of hosts one
+ * by one, and a shard keeps these deletes until it is rewritten. Each is filed under names of which
+ * all its series have one. Immutable.
+ */
+public final class DeleteIndex {
+    /**
+     * A name that a series may have.
+     *
+     * @param tag null for a measurement
+     */
+    private record Name(String tag, String value) {}
+
+    private final List<Delete> deletes;
+
+    /** Positions in {@link #deletes}, ascending. */
+    private final Map<Name, List<Integer>> byName = new HashMap<>();
+
+    private final List<Integer> unnamed = new ArrayList<>();
+    private final String[] tags;
+
+    public DeleteIndex(List<Delete> deletes) {
+        this.deletes = List.copyOf(deletes);
+        for (int position = 0; position < deletes.size(); position++) {
+            Optional<List<Name>> names = names(deletes.get(position).series());
+            if (names.isEmpty()) {
+                unnamed.add(position);
+            }
+            for (Name name : names.orElse(List.of())) {
+                byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(position);
+            }
+        }
+        tags =
+                byName.keySet().stream()
+                        .map(Name::tag)
+                        .filter(tag -> tag != null)
+                        .distinct()
+                        .sorted()
+                        .toArray(String[]::new);
+    }
+
+    /** Each series that matches has one of them; empty if there are no such names. */
+    private Optional<List<Name>> names(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.MeasurementIs is) {
+            return Optional.of(List.of(new Name(null, is.name())));
+        }
+        if (predicate instanceof SeriesPredicate.TagIs is) {
+            return Optional.of(List.of(new Name(is.tag(), is.value())));
+        }
+        if (predicate instanceof SeriesPredicate.TagMatches matches) {
+            return names(matches.tag(), matches.pattern());
+        }
+        if (predicate instanceof SeriesPredicate.All all) {
+            List<List<Name>> options = new ArrayList<>();
+            for (SeriesPredicate part : all.parts()) {
+                names(part).ifPresent(options::add);
+            }
+            return options.stream().min(Comparator.comparingLong(this::filed));
+        }
+        return predicate instanceof SeriesPredicate.Any any ? namesOfEach(any) : Optional.empty();
+    }
+
+    private static Optional<List<Name>> names(String tag, TextPattern pattern) {
+        return Optional.of(pattern.prefixes())
+                .filter(prefixes -> prefixes.stream().allMatch(Prefix::whole))
+                .map(
+                        prefixes ->
+                                prefixes.stream()
+                                        .map(whole -> new Name(tag, whole.text()))
+                                        .toList());
+    }
+
+    private Optional<List<Name>> namesOfEach(SeriesPredicate.Any any) {
+        List<Name> all = new ArrayList<>();
+        for (SeriesPredicate part : any.parts()) {
+            Optional<List<Name>> names = names(part);
+            if (names.isEmpty()) {
+                return names;
+            }
+            all.addAll(names.get());
+        }
+        return Optional.of(all);
+    }
+
+    /** What many deletes have in common, as their measurement, tells them apart least. */
+    private long filed(List<Name> names) {
+        return names.stream().mapToLong(name -> byName.getOrDefault(name, List.of()).size()).sum();
+    }
+
+    /** Those that speak of a series, in their order. */
+    public List<Delete> of(SeriesKey series) {
+        return of(series, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** The same of a range of time, both ends included. */
+    public List<Delete> of(SeriesKey series, long from, long to) {
+        if (deletes.isEmpty()) {
+            return List.of();
+        }
+        List<Integer> found = new ArrayList<>();
+        find(unnamed, series, from, to, found);
+        find(byName.get(new Name(null, series.measurement())), series, from, to, found);
+        String[] values = series.tags(tags);
+        for (int tag = 0; tag < tags.length; tag++) {
+            find(byName.get(new Name(tags[tag], values[tag])), series, from, to, found);
+        }
+        return found.isEmpty()
+                ? List.of()
+                : found.stream().sorted().distinct().map(deletes::get).toList();
+    }
+
+    /**
+     * @param positions null for none
+     */
+    private void find(
+            List<Integer> positions, SeriesKey series, long from, long to, List<Integer> found) {
+        for (int i = 0; positions != null && i < positions.size(); i++) {
+            Delete delete = deletes.get(positions.get(i));
+            if (delete.minTime() <= to
+                    && from <= delete.maxTime()
+                    && delete.series().matches(series)) {
+                found.add(positions.get(i));
+            }
+        }
+    }
+}

@@ -30,10 +30,20 @@ public final class DeleteIndex {
     private final List<Integer> unnamed = new ArrayList<>();
     private final String[] tags;
 
+    /**
+     * Of each delete; equal ones in a row are one object, as those of a DELETE that is repeated
+     * each hour.
+     */
+    private final SeriesPredicate[] predicates;
+
     public DeleteIndex(List<Delete> deletes) {
         this.deletes = List.copyOf(deletes);
+        this.predicates = new SeriesPredicate[deletes.size()];
         for (int position = 0; position < deletes.size(); position++) {
-            Optional<List<Name>> names = names(deletes.get(position).series());
+            SeriesPredicate series = deletes.get(position).series();
+            boolean repeated = position > 0 && series.equals(predicates[position - 1]);
+            predicates[position] = repeated ? predicates[position - 1] : series;
+            Optional<List<Name>> names = names(series);
             if (names.isEmpty()) {
                 unnamed.add(position);
             }
@@ -125,12 +135,19 @@ public final class DeleteIndex {
      */
     private void find(
             List<Integer> positions, SeriesKey series, long from, long to, List<Integer> found) {
+        SeriesPredicate tried = null;
+        boolean matches = false;
         for (int i = 0; positions != null && i < positions.size(); i++) {
-            Delete delete = deletes.get(positions.get(i));
-            if (delete.minTime() <= to
-                    && from <= delete.maxTime()
-                    && delete.series().matches(series)) {
-                found.add(positions.get(i));
+            int position = positions.get(i);
+            Delete delete = deletes.get(position);
+            if (delete.minTime() <= to && from <= delete.maxTime()) {
+                if (predicates[position] != tried) {
+                    tried = predicates[position];
+                    matches = tried.matches(series);
+                }
+                if (matches) {
+                    found.add(positions.get(i));
+                }
             }
         }
     }

@@ -189,10 +189,14 @@ public final class LocalView extends IndexedNames implements ShardView {
         return false;
     }
 
-    /** Series with a visible point: one by one only those are looked at that a delete speaks of. */
+    /** Series with a visible point: one by one only few are looked at. */
     @Override
     public RoaringBitmap visible(SeriesPredicate predicate) {
         RoaringBitmap found = select(predicate);
+        if (hasDeletes() && found.getCardinality() >= LISTED_MIN) {
+            new VisibleSeries(snapshot, index).keepIn(found);
+            return found;
+        }
         RoaringBitmap doubtful = new RoaringBitmap();
         if (isLookedFor(found)) {
             doubtful.or(found);
@@ -202,9 +206,8 @@ public final class LocalView extends IndexedNames implements ShardView {
         } else {
             keepHeld(found);
             if (hasDeletes()) {
-                doubtful.or(index.select(snapshot.kept().series(Long.MIN_VALUE, Long.MAX_VALUE)));
+                doubtful.or(found);
             }
-            doubtful.and(found);
         }
         index.forEachKey(
                 doubtful,

@@ -104,7 +104,8 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         }
     }
 
-    private RoaringBitmap afterDeletes(RoaringBitmap series) {
+    /** Reads each of some series. */
+    RoaringBitmap afterDeletes(RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
         SeriesReader reader = new SeriesReader(snapshot);
         SeriesReader.Wanted wanted = new SeriesReader.Wanted(minTime, maxTime, true, false);

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.state;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
+import com.google.common.collect.MapMaker;
 import io.annealdb.points.Delete;
 import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.SeriesKey;
@@ -11,10 +12,13 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
+import io.annealdb.storage.block.BlockFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.roaringbitmap.RoaringBitmap;
 
 /** The deletes that a log holds at one moment, in its order. Immutable. */
 public final class KeptDeletes {
@@ -25,6 +29,9 @@ public final class KeptDeletes {
 
     /** Made when a series is first asked for: a start adds the deletes one by one. */
     private final Supplier<DeleteIndex> index;
+
+    private final Map<BlockFile, RoaringBitmap> shown =
+            new MapMaker().concurrencyLevel(1).weakKeys().makeMap();
 
     /**
      * A delete.
@@ -62,6 +69,20 @@ public final class KeptDeletes {
     /** Those that may hide something of a series in a stretch of time. */
     public List<Delete> reaching(SeriesKey key, long from, long to) {
         return index.get().of(key, from, to);
+    }
+
+    /**
+     * The series of a file of which they leave a row; not to be changed.
+     *
+     * @param search finds them, if nobody has
+     */
+    public RoaringBitmap shownBy(BlockFile file, Supplier<RoaringBitmap> search) {
+        RoaringBitmap known = shown.get(file);
+        if (known == null) {
+            known = search.get();
+            shown.put(file, known);
+        }
+        return known;
     }
 
     /** All series of which they may hide something in a stretch of time. */

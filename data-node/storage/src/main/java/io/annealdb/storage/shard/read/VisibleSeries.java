@@ -1,0 +1,121 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.Delete;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.FileSummary;
+import io.annealdb.storage.block.SeriesFinder;
+import io.annealdb.storage.cache.CacheRuns;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.state.ShardFile;
+import io.annealdb.storage.shard.state.Snapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.roaringbitmap.IntIterator;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Finds which of many series have a point that no delete hides. A row that no delete hides is
+ * visible, or a later one in its place is: so each file and cache is looked at by itself, and what
+ * a file shows is remembered until there is another delete. For one thread.
+ */
+record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
+    /** From the first time of some deletes to the last. */
+    private record Hull(long first, long last) {
+        static Hull of(List<Delete> deletes) {
+            return new Hull(
+                    deletes.stream().mapToLong(Delete::minTime).min().orElse(Long.MAX_VALUE),
+                    deletes.stream().mapToLong(Delete::maxTime).max().orElse(Long.MIN_VALUE));
+        }
+
+        boolean holds(long from, long to) {
+            return first <= from && to <= last;
+        }
+    }
+
+    /**
+     * @param series their numbers; those without a visible point are taken out
+     */
+    void keepIn(RoaringBitmap series) {
+        RoaringBitmap hidden = series.clone();
+        for (ShardFile file : snapshot.files()) {
+            hidden.andNot(snapshot.kept().shownBy(file.file(), () -> shownBy(file)));
+        }
+        if (!hidden.isEmpty() && snapshot.hasCachedRows()) {
+            hidden.andNot(shownByCaches(hidden));
+        }
+        series.andNot(hidden);
+    }
+
+    private RoaringBitmap shownBy(ShardFile file) {
+        BlockFile blocks = file.file();
+        FileSummary summary = blocks.summary();
+        Map<Boolean, List<Delete>> whole =
+                snapshot.deletes().stream()
+                        .filter(summary::isReachedBy)
+                        .collect(Collectors.partitioningBy(delete -> hidesAll(delete, summary)));
+        RoaringBitmap shown = RoaringBitmap.andNot(blocks.ids(), select(whole.get(true)));
+        RoaringBitmap reached = RoaringBitmap.and(shown, select(whole.get(false)));
+        RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
+        shown.andNot(doubtful);
+        shown.or(read(Snapshot.ofFiles(List.of(file), snapshot.kept()), doubtful));
+        return shown;
+    }
+
+    private static boolean hidesAll(Delete delete, FileSummary file) {
+        return file.maxStamp().compareTo(delete.stamp()) < 0
+                && delete.minTime() <= file.minTime()
+                && file.maxTime() <= delete.maxTime();
+    }
+
+    private RoaringBitmap select(List<Delete> deletes) {
+        return index.select(new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()));
+    }
+
+    /** Those of a file's series whose rows all lie there. */
+    private static RoaringBitmap within(Hull hull, BlockFile file, RoaringBitmap series) {
+        RoaringBitmap found = new RoaringBitmap();
+        SeriesFinder finder = file.finder();
+        for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
+            int id = ids.next();
+            int place = finder.place(id);
+            int block = file.firstBlockAt(place);
+            int end = file.firstBlockAt(place + 1);
+            while (block < end && hull.holds(file.minTime(block), file.maxTime(block))) {
+                block++;
+            }
+            if (block == end) {
+                found.add(id);
+            }
+        }
+        return found;
+    }
+
+    private RoaringBitmap shownByCaches(RoaringBitmap series) {
+        RoaringBitmap shown = new RoaringBitmap();
+        RoaringBitmap doubtful = new RoaringBitmap();
+        for (Snapshot.Part part : snapshot.caches()) {
+            part.cache()
+                    .forEachSeries(
+                            held -> {
+                                if (series.contains(held.id())
+                                        && CacheRuns.any(part.cache(), held, part.mark())) {
+                                    long newest = held.maxTime();
+                                    (snapshot.deletesFor(held.key(), newest, newest).isEmpty()
+                                                    ? shown
+                                                    : doubtful)
+                                            .add(held.id());
+                                }
+                            });
+        }
+        doubtful.andNot(shown);
+        shown.or(read(snapshot, doubtful));
+        return shown;
+    }
+
+    /** Those of which a row can be read. */
+    private RoaringBitmap read(Snapshot from, RoaringBitmap series) {
+        return new SeriesInTime(from, index, Long.MIN_VALUE, Long.MAX_VALUE).afterDeletes(series);
+    }
+}

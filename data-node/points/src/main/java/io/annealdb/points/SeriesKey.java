@@ -273,11 +273,11 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
 
     /** Some ask for a tag twice: either of the two may have been found. */
     private static void repeat(String[] keys, int[] places) {
-        for (int i = 0; i < keys.length; i++) {
-            for (int j = 0; keys[i] != null && places[2 * i + 1] == 0 && j < keys.length; j++) {
-                if (places[2 * j + 1] > 0 && keys[i].equals(keys[j])) {
-                    places[2 * i + 1] = places[2 * j + 1];
-                    places[2 * i + 2] = places[2 * j + 2];
+        for (int found = 0; found < keys.length; found++) {
+            for (int i = 0; places[2 * found + 1] > 0 && i < keys.length; i++) {
+                if (places[2 * i + 1] == 0 && keys[found].equals(keys[i])) {
+                    places[2 * i + 1] = places[2 * found + 1];
+                    places[2 * i + 2] = places[2 * found + 2];
                 }
             }
         }

@@ -33,6 +33,9 @@ final class SeriesCatalog {
     /** Reading the key of a series costs about as much as passing over so many names. */
     private static final int KEY_COST = 32;
 
+    /** Or as much as trying so many tags on a measurement. */
+    private static final int PAIRS_A_KEY = 8;
+
     private final Object lock;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
@@ -103,28 +106,70 @@ final class SeriesCatalog {
     SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some) {
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
         forEachSet(
-                set -> {
-                    if (!RoaringBitmap.intersects(some, set.numbers())) {
-                        return;
-                    }
-                    Map<String, RoaringBitmap> tagged = new HashMap<>();
-                    set.tags().forEach(tag -> tagged.put(tag, set.values(tag).ofAll()));
-                    forEachMeasurement(
-                            set,
-                            some,
-                            name -> true,
-                            (name, members) -> {
-                                SortedSet<String> tags =
-                                        found.computeIfAbsent(name, first -> new TreeSet<>());
-                                tagged.forEach(
-                                        (tag, series) -> {
-                                            if (RoaringBitmap.intersects(series, members)) {
-                                                tags.add(tag);
-                                            }
-                                        });
-                            });
-                });
+                set ->
+                        addTagKeys(
+                                set,
+                                some,
+                                name -> found.computeIfAbsent(name, first -> new TreeSet<>())));
         return found;
+    }
+
+    /**
+     * Tries each tag on each measurement; where these pairs are many, as with the labels of
+     * thousands of Prometheus metrics, reads the keys.
+     *
+     * @param tagsOf a measurement's, to be added to
+     */
+    private static void addTagKeys(
+            SeriesSet set, RoaringBitmap some, Function<String, Set<String>> tagsOf) {
+        if (!RoaringBitmap.intersects(some, set.numbers())) {
+            return;
+        }
+        Set<String> measurements = measurements(set, some);
+        if (areKeysCheaper(set, some, (long) measurements.size() * set.tags().size())) {
+            set.forEach(
+                    some,
+                    null,
+                    (key, number) -> {
+                        tagsOf.apply(key.measurement()).addAll(key.tags().keySet());
+                        return true;
+                    });
+            return;
+        }
+        Map<String, RoaringBitmap> tagged = new HashMap<>();
+        set.tags().forEach(tag -> tagged.put(tag, set.values(tag).ofAll()));
+        for (String name : measurements) {
+            RoaringBitmap members = RoaringBitmap.and(set.measurements().of(name), some);
+            Set<String> tags = tagsOf.apply(name);
+            tagged.forEach(
+                    (tag, having) -> {
+                        if (RoaringBitmap.intersects(having, members)) {
+                            tags.add(tag);
+                        }
+                    });
+        }
+    }
+
+    private static Set<String> measurements(SeriesSet set, RoaringBitmap some) {
+        Set<String> names = new HashSet<>();
+        forEachName(
+                set,
+                set.measurements(),
+                SeriesKey::measurement,
+                some,
+                null,
+                name -> {
+                    names.add(name);
+                    return true;
+                });
+        return names;
+    }
+
+    /**
+     * @param pairs of a measurement and a tag, which would be tried instead
+     */
+    private static boolean areKeysCheaper(SeriesSet set, RoaringBitmap some, long pairs) {
+        return (long) RoaringBitmap.andCardinality(some, set.numbers()) * PAIRS_A_KEY < pairs;
     }
 
     private interface MeasurementVisitor {
@@ -208,22 +253,55 @@ final class SeriesCatalog {
      */
     Page<TagValue> tagValues(RoaringBitmap some, Set<String> keys, Page.Wanted<TagValue> wanted) {
         Page.Builder<TagValue> page = new Page.Builder<>(wanted);
-        List<String> sorted = keys.stream().sorted().toList();
-        String first = wanted.after() == null ? "" : wanted.after().measurement();
         forEachSet(
-                set ->
-                        forEachMeasurement(
-                                set,
-                                some,
-                                name ->
-                                        name.compareTo(first) >= 0
-                                                && !page.isLeftOut(new TagValue(name, "", "")),
-                                (name, members) -> {
-                                    for (String key : sorted) {
-                                        addValues(set, name, members, key, wanted.after(), page);
-                                    }
-                                }));
+                set -> {
+                    if (keys.size() > PAIRS_A_KEY
+                            && areKeysCheaper(
+                                    set,
+                                    some,
+                                    (long) measurements(set, some).size() * keys.size())) {
+                        addValuesOfKeys(set, some, keys, page);
+                    } else {
+                        addValuesOfNames(set, some, keys, wanted.after(), page);
+                    }
+                });
         return page.build();
+    }
+
+    private static void addValuesOfKeys(
+            SeriesSet set, RoaringBitmap some, Set<String> tags, Page.Builder<TagValue> page) {
+        set.forEach(
+                some,
+                null,
+                (key, number) -> {
+                    key.tags()
+                            .forEach(
+                                    (tag, value) -> {
+                                        if (tags.contains(tag)) {
+                                            page.add(new TagValue(key.measurement(), tag, value));
+                                        }
+                                    });
+                    return true;
+                });
+    }
+
+    private static void addValuesOfNames(
+            SeriesSet set,
+            RoaringBitmap some,
+            Set<String> keys,
+            TagValue after,
+            Page.Builder<TagValue> page) {
+        List<String> sorted = keys.stream().sorted().toList();
+        String first = after == null ? "" : after.measurement();
+        forEachMeasurement(
+                set,
+                some,
+                name -> name.compareTo(first) >= 0 && !page.isLeftOut(new TagValue(name, "", "")),
+                (name, members) -> {
+                    for (String key : sorted) {
+                        addValues(set, name, members, key, after, page);
+                    }
+                });
     }
 
     private static void addValues(

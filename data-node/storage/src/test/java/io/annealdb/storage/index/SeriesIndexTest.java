@@ -433,6 +433,32 @@ class SeriesIndexTest {
     }
 
     @Test
+    void measurementsWithTagsOfTheirOwnHaveThoseOfTheSeriesAskedFor() throws IOException {
+        SeriesIndex index = open(new SimulatedDirectory(new Random(1)));
+        RoaringBitmap some = new RoaringBitmap();
+        Map<String, Set<String>> tags = new HashMap<>();
+        for (int number = 0; number < 300; number++) {
+            SeriesKey key =
+                    SeriesKey.of("m" + number % 50, Map.of("a b" + number, "x", "job", "y"));
+            int id = index.idOf(key);
+            scheduler.runAll();
+            if (number % 3 > 0) {
+                some.add(id);
+                tags.computeIfAbsent(key.measurement(), name -> new TreeSet<>())
+                        .addAll(key.tags().keySet());
+            }
+        }
+        assertThat(index.tagKeys(some)).isEqualTo(tags);
+        Set<String> all = new TreeSet<>();
+        tags.values().forEach(all::addAll);
+        assertThat(index.tagValues(some, all, Page.Wanted.all()).names())
+                .hasSize(200 + 50)
+                .isSorted()
+                .contains(new TagValue("m1", "a b1", "x"))
+                .doesNotContain(new TagValue("m3", "a b3", "x"));
+    }
+
+    @Test
     void theTableIsBounded() {
         KeyTable table = new KeyTable(TINY_TABLE_BYTES);
         int held = 0;

@@ -15,7 +15,8 @@ final class DataOption extends OptionGroup {
     private final OptionSpec data =
             AddressConverter.option("--data")
                     .description(
-                            "Ask these data nodes (their gRPC port, 8088 by default) and no meta node: for when none lives.")
+                            "Ask these data nodes (their gRPC port, 8088 by default)"
+                                    + " and no meta node: for when none lives.")
                     .build();
 
     DataOption(CommandContext context) {

@@ -43,7 +43,9 @@ final class MetaOption extends OptionGroup {
                     .scopeType(ScopeType.INHERIT)
                     .paramLabel("FOLDER")
                     .description(
-                            "Speak TLS to the nodes, as the operator whose certificate anneal certs has put there. Else ANNEAL_TLS, else in clear.")
+                            "Speak TLS to the nodes, as the operator whose certificate"
+                                    + " anneal certs has put there. Else ANNEAL_TLS, else in"
+                                    + " clear.")
                     .build();
 
     private final OptionSpec user =
@@ -52,7 +54,9 @@ final class MetaOption extends OptionGroup {
                     .scopeType(ScopeType.INHERIT)
                     .paramLabel("U")
                     .description(
-                            "Who asks, where the cluster wants to know; else ANNEAL_USER. The password is ANNEAL_PASSWORD, or asked for. A token in ANNEAL_TOKEN does as well.")
+                            "Who asks, where the cluster wants to know; else"
+                                    + " ANNEAL_USER. The password is ANNEAL_PASSWORD, or asked"
+                                    + " for. A token in ANNEAL_TOKEN does as well.")
                     .build();
 
     /** Once it is known: a password is asked for once. */

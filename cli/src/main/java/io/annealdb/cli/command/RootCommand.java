@@ -111,11 +111,13 @@ public final class RootCommand {
         CommandSpec spec = CommandSpec.create().name("anneal").versionProvider(new Version());
         spec.usageMessage()
                 .description(
-                        "A sharded, replicated time-series cluster that repairs itself around a ring.")
+                        "A sharded, replicated time-series cluster that repairs itself"
+                                + " around a ring.")
                 .synopsisSubcommandLabel("COMMAND")
                 .footer(
                         "",
-                        "Exit codes: 0 done; 1 failed, or done in part; 2 wrong usage; 3 a check found differences.");
+                        "Exit codes: 0 done; 1 failed, or done in part; 2 wrong usage;"
+                                + " 3 a check found differences.");
         spec.addOption(
                 OptionSpec.builder("-h", "--help")
                         .usageHelp(true)

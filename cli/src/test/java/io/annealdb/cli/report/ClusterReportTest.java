@@ -87,7 +87,8 @@ class ClusterReportTest {
         ReportFixture cluster = equal().says(PeerReply.newBuilder());
         assertThat(problems(cluster.repairing(RepairConfigProto.newBuilder())))
                 .containsExactly(
-                        "Background repair is switched off. Next: anneal repair config --enabled true");
+                        "Background repair is switched off. Next: anneal repair config"
+                                + " --enabled true");
         RepairConfigProto.Builder atNoon =
                 RepairConfigProto.newBuilder()
                         .setEnabled(true)
@@ -95,7 +96,8 @@ class ClusterReportTest {
                                 DayWindowProto.newBuilder().setStartMinute(720).setEndMinute(780));
         assertThat(problems(cluster.repairing(atNoon)))
                 .containsExactly(
-                        "Background repair waits for its window of the day. Next: anneal repair config");
+                        "Background repair waits for its window of the day. Next:"
+                                + " anneal repair config");
     }
 
     private static ReportFixture equal() {

@@ -64,16 +64,7 @@ public record ScannedNames(
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
         Page.Builder<TagValue> page = new Page.Builder<>(wanted);
-        forEach(
-                predicate,
-                series -> {
-                    for (String key : keys) {
-                        String value = series.tag(key);
-                        if (!value.isEmpty()) {
-                            page.add(new TagValue(series.measurement(), key, value));
-                        }
-                    }
-                });
+        forEach(predicate, series -> TagValue.forEachOf(series, keys, page::add));
         return page.build();
     }
 

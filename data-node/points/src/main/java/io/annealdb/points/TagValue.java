@@ -1,5 +1,8 @@
 package io.annealdb.points;
 
+import java.util.Set;
+import java.util.function.Consumer;
+
 /** A value that a tag has in some series of a measurement. */
 public record TagValue(String measurement, String key, String value)
         implements Page.Name<TagValue> {
@@ -21,5 +24,16 @@ public record TagValue(String measurement, String key, String value)
     public int compareTag(String otherMeasurement, String otherKey) {
         int order = measurement.compareTo(otherMeasurement);
         return order != 0 ? order : key.compareTo(otherKey);
+    }
+
+    /** The values that a series has of some tags. */
+    public static void forEachOf(SeriesKey series, Set<String> keys, Consumer<TagValue> each) {
+        series.tags()
+                .forEach(
+                        (key, value) -> {
+                            if (keys.contains(key)) {
+                                each.accept(new TagValue(series.measurement(), key, value));
+                            }
+                        });
     }
 }

@@ -293,38 +293,15 @@ class QueryEndpointTest {
         assertThat(pack.body()).startsWith(0x81, 0xa7, 'r', 'e', 's');
     }
 
-    @Test
-    void anAnswerIsPackedIfTheClientTakesThat() throws IOException {
-        api.answers(SELECT, 50_000);
-        HttpResponse<byte[]> packed =
-                api.sendForBytes(
-                        api.request("/query?" + ServedApi.form("q", SELECT))
-                                .header("Accept-Encoding", "gzip, deflate"));
-        assertThat(packed.headers().firstValue("Content-Encoding")).hasValue("gzip");
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed.body()))) {
-            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                    .isEqualTo(body("q", SELECT));
-        }
-    }
-
     @ParameterizedTest
-    @CsvSource({"3000,false", "200000,false", "30000,true"})
-    void aLongAnswerIsTheSameInGzip(int rows, String chunked) throws Exception {
-        api.answers.put(
-                SELECT,
-                () ->
-                        List.of(
-                                        new ResultSeries(
-                                                "m",
-                                                Map.of(),
-                                                List.of("time", "v"),
-                                                true,
-                                                ServedApi.countedRows(rows, () -> {})))
-                                .iterator());
+    @CsvSource({"3000,false", "50000,false", "200000,false", "30000,true"})
+    void anAnswerIsCompressedIfTheClientAcceptsThat(int rows, String chunked) throws IOException {
+        api.answers(SELECT, rows);
         HttpResponse<byte[]> packed =
                 api.sendForBytes(
                         api.request("/query?" + ServedApi.form("q", SELECT, "chunked", chunked))
-                                .header("Accept-Encoding", "gzip"));
+                                .header("Accept-Encoding", "gzip, deflate"));
+        assertThat(packed.headers().firstValue("Content-Encoding")).hasValue("gzip");
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed.body()))) {
             assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo(body("q", SELECT, "chunked", chunked));

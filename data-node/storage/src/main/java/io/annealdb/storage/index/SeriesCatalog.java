@@ -152,12 +152,9 @@ final class SeriesCatalog {
 
     private static Set<String> measurements(SeriesSet set, RoaringBitmap some) {
         Set<String> names = new HashSet<>();
-        forEachName(
+        forEachMeasurementName(
                 set,
-                set.measurements(),
-                SeriesKey::measurement,
                 some,
-                null,
                 name -> {
                     names.add(name);
                     return true;
@@ -172,6 +169,11 @@ final class SeriesCatalog {
         return (long) RoaringBitmap.andCardinality(some, set.numbers()) * PAIRS_A_KEY < pairs;
     }
 
+    private static void forEachMeasurementName(
+            SeriesSet set, RoaringBitmap some, Names.Visitor visitor) {
+        forEachName(set, set.measurements(), SeriesKey::measurement, some, null, visitor);
+    }
+
     private interface MeasurementVisitor {
         void measurement(String name, RoaringBitmap members);
     }
@@ -182,12 +184,9 @@ final class SeriesCatalog {
             Predicate<String> wanted,
             MeasurementVisitor visitor) {
         Names measurements = set.measurements();
-        forEachName(
+        forEachMeasurementName(
                 set,
-                measurements,
-                SeriesKey::measurement,
                 some,
-                null,
                 name -> {
                     if (wanted.test(name)) {
                         visitor.measurement(name, RoaringBitmap.and(measurements.of(name), some));
@@ -231,12 +230,9 @@ final class SeriesCatalog {
         forEachSet(
                 set -> {
                     int before = found.size();
-                    forEachName(
+                    forEachMeasurementName(
                             set,
-                            set.measurements(),
-                            SeriesKey::measurement,
                             some,
-                            null,
                             name -> {
                                 found.add(name);
                                 return found.size() - before < max;
@@ -274,13 +270,7 @@ final class SeriesCatalog {
                 some,
                 null,
                 (key, number) -> {
-                    key.tags()
-                            .forEach(
-                                    (tag, value) -> {
-                                        if (tags.contains(tag)) {
-                                            page.add(new TagValue(key.measurement(), tag, value));
-                                        }
-                                    });
+                    TagValue.forEachOf(key, tags, page::add);
                     return true;
                 });
     }

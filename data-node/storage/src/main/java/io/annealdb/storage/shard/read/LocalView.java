@@ -54,7 +54,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private static final int FILTERED_PARTS = 4;
 
     /** So few series are looked for one by one, rather than all that the shard holds listed. */
-    private static final int LISTED_MIN = 256;
+    static final int LISTED_MIN = 256;
 
     /** Of so many series the order is not found out before they are read. */
     private static final int WALKED_MIN = 8_192;

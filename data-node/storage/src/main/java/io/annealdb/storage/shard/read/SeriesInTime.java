@@ -21,8 +21,6 @@ import org.roaringbitmap.RoaringBitmap;
  * @param maxTime ns, included
  */
 record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long maxTime) {
-    /** So few series are looked for in a cache by their keys, rather than all of it listed. */
-    private static final int LISTED_MIN = 256;
 
     /**
      * @param series their numbers; used up
@@ -80,7 +78,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
 
     private RoaringBitmap inCache(Snapshot.Part cache, RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
-        if (series.getCardinality() < LISTED_MIN) {
+        if (series.getCardinality() < LocalView.LISTED_MIN) {
             index.forEachKey(series, (key, id) -> addIfInTime(cache, cache.held(key), found));
         } else {
             cache.cache()

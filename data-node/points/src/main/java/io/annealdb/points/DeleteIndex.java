@@ -30,6 +30,11 @@ public final class DeleteIndex {
     private final List<Integer> unnamed = new ArrayList<>();
     private final String[] tags;
 
+    /** Of all deletes: a scan of other times looks at no series. */
+    private final long minTime;
+
+    private final long maxTime;
+
     /**
      * Of each delete; equal ones in a row are one object, as those of a DELETE that is repeated
      * each hour.
@@ -38,6 +43,8 @@ public final class DeleteIndex {
 
     public DeleteIndex(List<Delete> deletes) {
         this.deletes = List.copyOf(deletes);
+        this.minTime = deletes.stream().mapToLong(Delete::minTime).min().orElse(Long.MAX_VALUE);
+        this.maxTime = deletes.stream().mapToLong(Delete::maxTime).max().orElse(Long.MIN_VALUE);
         this.predicates = new SeriesPredicate[deletes.size()];
         for (int position = 0; position < deletes.size(); position++) {
             SeriesPredicate series = deletes.get(position).series();
@@ -115,7 +122,7 @@ public final class DeleteIndex {
 
     /** The same of a range of time, both ends included. */
     public List<Delete> of(SeriesKey series, long from, long to) {
-        if (deletes.isEmpty()) {
+        if (deletes.isEmpty() || to < minTime || from > maxTime) {
             return List.of();
         }
         List<Integer> found = new ArrayList<>();

@@ -28,6 +28,7 @@ import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
 import io.annealdb.storage.ShardView;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -332,16 +333,25 @@ class DataNodesTest {
         cluster.createDatabase("db");
         cluster.write(1, Consistency.ONE, "m v=1 " + T0);
         Files.delete(old); // its folder is closed
-        try (Stream<Path> all = Files.walk(cluster.folder(1))) {
-            for (Path each : all.skip(1).toList()) {
-                try {
-                    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
-                            .as(each.toString())
-                            .endsWith("------");
-                } catch (NoSuchFileException e) {
-                    // It was the next version of another file, and has taken its place.
-                }
+        // The next version of a file may take its place during the walk.
+        List<Path> all =
+                await().atMost(PATIENCE)
+                        .ignoreException(UncheckedIOException.class)
+                        .until(() -> below(cluster.folder(1)), files -> true);
+        for (Path each : all) {
+            try {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                        .as(each.toString())
+                        .endsWith("------");
+            } catch (NoSuchFileException e) {
+                // It was the next version of another file, and has taken its place.
             }
+        }
+    }
+
+    private static List<Path> below(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.skip(1).toList();
         }
     }
 }

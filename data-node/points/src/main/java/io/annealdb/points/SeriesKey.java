@@ -1,8 +1,5 @@
 package io.annealdb.points;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,16 +16,11 @@ import java.util.TreeMap;
  * stored.
  */
 public final class SeriesKey implements Page.Name<SeriesKey> {
-    private static final VarHandle LONGS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-
-    private static final long EACH_BYTE = 0x0101010101010101L;
-
     /** An object, the head of its array, and a place in a list. */
     private static final int HEAP_BYTES = 48;
 
     private final byte[] bytes;
-    private final int hash;
+    private int hash; // 0 until it is needed, and racy as the next: scans hash few of their keys
     private Parsed parsed; // racy cache of an immutable value: any thread may fill it
 
     /**
@@ -38,7 +30,6 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
 
     private SeriesKey(byte[] bytes) {
         this.bytes = bytes;
-        this.hash = ByteHash.of(bytes, 0, bytes.length);
     }
 
     public static SeriesKey of(String measurement, Map<String, String> tags) {
@@ -136,155 +127,21 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
     }
 
     /**
-     * The same of several tags; keeps nothing, since queries ask many series once each.
+     * The same of several tags; who asks many series keeps a {@link TagFinder}.
      *
      * @param keys null in places where no tag is asked for: there the value is null
      */
     public String[] tags(String[] keys) {
-        String[] values = new String[keys.length];
-        int[] places = places(keys);
-        for (int i = 0; i < keys.length; i++) {
-            if (keys[i] != null) {
-                values[i] =
-                        places == null
-                                ? parsedTag(keys[i])
-                                : new String(
-                                        bytes,
-                                        places[2 * i + 1],
-                                        places[2 * i + 2] - places[2 * i + 1],
-                                        StandardCharsets.UTF_8);
-            }
-        }
-        return values;
+        return new TagFinder(keys).values(this);
     }
 
-    private String parsedTag(String key) {
+    String parsedTag(String key) {
         String[] words = parsed().tags;
         String value = "";
         for (int at = 0; at < words.length; at += 2) {
             value = words[at].equals(key) ? words[at + 1] : value;
         }
         return value;
-    }
-
-    /**
-     * Where in {@link #bytes} the measurement ends, and where the value of each of some tags begins
-     * and ends: at one place where the series lacks it. A tag that a client has given twice has its
-     * last value.
-     *
-     * @param keys null in places where no tag is asked for
-     * @return null if a tag's name is not plain ASCII, or something is escaped or a zero: the key
-     *     must be parsed
-     */
-    public int[] places(String[] keys) {
-        int[] places = new int[1 + 2 * keys.length];
-        int next = 0; // most ask in the order in which tags stand here
-        int left = keys.length;
-        int at = valueEnd(0);
-        places[0] = at;
-        while (at >= 0 && at < bytes.length) {
-            int name = at + 1;
-            int found = next < keys.length && isNamed(keys[next], name) ? next : -1;
-            at = found < 0 ? nameEnd(name) : name + keys[next].length();
-            if (at >= 0 && at < bytes.length && bytes[at] == '=') {
-                int value = at + 1;
-                found = found < 0 ? asked(keys, next, keys.length, name) : found;
-                next = found < 0 ? next : found + 1;
-                found = found < 0 ? asked(keys, 0, next, name) : found;
-                at = valueEnd(value);
-                if (found >= 0) {
-                    left -= places[2 * found + 1] == 0 ? 1 : 0;
-                    places[2 * found + 1] = value;
-                    places[2 * found + 2] = at;
-                    if (left == 0 && at >= 0 && !isNamed(keys[found], at + 1)) {
-                        return places; // of equal names, which stand together, this was the last
-                    }
-                }
-            }
-        }
-        if (at < 0) {
-            return null;
-        }
-        repeat(keys, places);
-        return places;
-    }
-
-    /** Where the next comma stands; -1 if something odd comes before it. */
-    private int valueEnd(int from) {
-        int next = from;
-        while (next + Long.BYTES <= bytes.length) {
-            long word = (long) LONGS.get(bytes, next);
-            long odd = zeros(word) | zeros(word ^ EACH_BYTE * ',') | zeros(word ^ EACH_BYTE * '\\');
-            if (odd != 0) {
-                int at = next + Long.numberOfTrailingZeros(odd) / Byte.SIZE;
-                return bytes[at] == ',' ? at : -1;
-            }
-            next += Long.BYTES;
-        }
-        for (int at = next; at < bytes.length; at++) {
-            byte letter = bytes[at];
-            // Nearly all letters are greater than a comma.
-            if (letter == '\\' || letter <= ',' && (letter == ',' || letter == 0)) {
-                return letter == ',' ? at : -1;
-            }
-        }
-        return bytes.length;
-    }
-
-    /** The highest bit of each byte that is zero; of those above the lowest one it may be wrong. */
-    private static long zeros(long word) {
-        return word - EACH_BYTE & ~word & EACH_BYTE << 7;
-    }
-
-    /** Where the name of a tag ends; -1 if it is not plain. */
-    private int nameEnd(int from) {
-        int at = from;
-        while (at < bytes.length && bytes[at] != ',' && bytes[at] != '=') {
-            if (bytes[at] < 0 || isOdd(bytes[at++])) {
-                return -1;
-            }
-        }
-        return at;
-    }
-
-    /** Whether the tag that begins at a place has that plain name. */
-    private boolean isNamed(String name, int from) {
-        int end = name == null ? bytes.length : from + name.length();
-        if (end >= bytes.length || bytes[end] != '=') {
-            return false;
-        }
-        for (int at = from; at < end; at++) {
-            byte letter = bytes[at];
-            if (name.charAt(at - from) != letter || letter == '=' || isOdd(letter)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private int asked(String[] keys, int first, int end, int from) {
-        for (int i = first; i < end; i++) {
-            if (isNamed(keys[i], from)) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
-    /** Some ask for a tag twice: either of the two may have been found. */
-    private static void repeat(String[] keys, int[] places) {
-        for (int found = 0; found < keys.length; found++) {
-            for (int i = 0; places[2 * found + 1] > 0 && i < keys.length; i++) {
-                if (places[2 * i + 1] == 0 && keys[found].equals(keys[i])) {
-                    places[2 * i + 1] = places[2 * found + 1];
-                    places[2 * i + 2] = places[2 * found + 2];
-                }
-            }
-        }
-    }
-
-    private static boolean isOdd(byte letter) {
-        return letter == '\\' || letter == 0;
     }
 
     private Parsed parsed() {
@@ -360,14 +217,17 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SeriesKey key
-                && hash == key.hash
-                && Arrays.equals(bytes, key.bytes);
+        return other instanceof SeriesKey key && Arrays.equals(bytes, key.bytes);
     }
 
     @Override
     public int hashCode() {
-        return hash;
+        int known = hash;
+        if (known == 0) {
+            known = ByteHash.of(bytes, 0, bytes.length);
+            hash = known;
+        }
+        return known;
     }
 
     @Override

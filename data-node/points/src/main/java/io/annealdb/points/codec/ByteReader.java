@@ -15,6 +15,9 @@ public final class ByteReader {
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    /** Of each byte of a long; set in all bytes of a number but its last. */
+    private static final long HIGH_BITS = 0x8080808080808080L;
+
     private final byte[] bytes;
     private final int end;
     private int at;
@@ -83,7 +86,19 @@ public final class ByteReader {
 
     /** Passes over numbers as {@link #readUnsigned} and {@link #readZigzag} read them. */
     public void skipNumbers(int count) {
-        for (int left = count; left > 0; at++) {
+        int left = count;
+        while (left > 0 && at + Long.BYTES <= end) {
+            long lastBytes = ~(long) LONGS.get(bytes, at) & HIGH_BITS;
+            for (; left > 1 && lastBytes != 0; left--) {
+                lastBytes &= lastBytes - 1;
+            }
+            if (lastBytes != 0) {
+                at += Long.numberOfTrailingZeros(lastBytes) / Byte.SIZE + 1;
+                return;
+            }
+            at += Long.BYTES;
+        }
+        for (; left > 0; at++) {
             need(1);
             left -= bytes[at] >= 0 ? 1 : 0;
         }

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TagFinder;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,26 +14,25 @@ final class GroupText {
     private static final int END_BYTES = 2;
 
     private final List<String> tags;
-    private final String[] names;
+    private final TagFinder finder;
     private byte[] bytes = new byte[64];
     private int length;
     private int hash;
 
     GroupText(List<String> tags) {
         this.tags = tags;
-        this.names = tags.toArray(String[]::new);
+        this.finder = new TagFinder(tags.toArray(new String[0]));
     }
 
     void read(SeriesKey series) {
-        int[] places = series.places(names);
-        if (places == null) {
-            take(GroupKey.of(series.measurement(), tags, List.of(series.tags(names))));
+        if (!finder.find(series)) {
+            take(GroupKey.of(series.measurement(), tags, List.of(finder.values(series))));
             return;
         }
         length = 0;
-        append(series.bytes(), 0, places[0]);
-        for (int i = 1; i < places.length; i += 2) {
-            append(series.bytes(), places[i], places[i + 1]);
+        append(series.bytes(), 0, finder.measurementEnd());
+        for (int tag = 0; tag < tags.size(); tag++) {
+            append(series.bytes(), finder.begin(tag), finder.end(tag));
         }
         hash = ByteHash.of(bytes, 0, length);
     }

@@ -31,6 +31,7 @@ public final class OwnDisk {
         private final String what;
         private final String path;
         private final long since = steady.millis();
+        private final int thread = Thread.currentThread().hashCode();
 
         private Call(String what, String path) {
             this.what = what;
@@ -39,6 +40,17 @@ public final class OwnDisk {
 
         private String text() {
             return " (" + what + " " + path + ")";
+        }
+
+        /** The identity hash of a new object costs a call into the JVM, at each read of a block. */
+        @Override
+        public int hashCode() {
+            return thread;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return this == other;
         }
 
         @Override

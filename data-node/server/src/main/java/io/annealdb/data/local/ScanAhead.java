@@ -1,5 +1,6 @@
 package io.annealdb.data.local;
 
+import com.google.common.collect.Iterators;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.parallel.WorkAhead;
 import io.annealdb.storage.ShardView;
@@ -19,6 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
     /** What is read of a part before it is asked for. */
     private static final long PART_BYTES_MAX = 4 << 20;
+
+    /** Room is taken for so much at once: all threads share its counter. */
+    private static final long STEP_BYTES = 8 << 10;
 
     /** The heap for what all scans have read and nobody has taken. Any thread may use it. */
     static final class Room {
@@ -41,8 +45,9 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
         }
     }
 
-    /** Runs that were read already, and those that were not. */
-    private record Begun(Iterator<SeriesColumns> read, Iterator<SeriesColumns> unread) {}
+    /** Runs that were read already, their heap, and the runs that were not. */
+    private record Begun(
+            Iterator<SeriesColumns> read, long bytes, Iterator<SeriesColumns> unread) {}
 
     private final Room room;
     private final AtomicLong held = new AtomicLong(); // of the room, by this scan
@@ -57,25 +62,32 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
         this.room = room;
         boolean alone = parts.size() == 1;
         Iterator<Callable<Begun>> work =
-                (alone ? List.<ShardView.Part>of() : parts)
-                        .stream().<Callable<Begun>>map(each -> () -> begin(each)).iterator();
+                alone
+                        ? Collections.emptyIterator()
+                        : Iterators.transform(parts.iterator(), each -> () -> begin(each));
         this.parts = new WorkAhead<>(work, threads + 1, helpers);
         this.part =
                 new Begun(
                         Collections.emptyIterator(),
+                        0,
                         alone ? parts.get(0).rows() : Collections.emptyIterator());
     }
 
     private Begun begin(ShardView.Part part) {
         Iterator<SeriesColumns> runs = part.rows();
         List<SeriesColumns> read = new ArrayList<>();
-        for (long bytes = 0; bytes < PART_BYTES_MAX && room.isLeft() && runs.hasNext(); ) {
-            SeriesColumns run = runs.next();
-            read.add(run);
-            bytes += bytes(run);
-            hold(bytes(run));
+        long bytes = 0;
+        while (bytes < PART_BYTES_MAX && room.isLeft() && runs.hasNext()) {
+            long step = 0;
+            do {
+                SeriesColumns run = runs.next();
+                read.add(run);
+                step += bytes(run);
+            } while (step < STEP_BYTES && runs.hasNext());
+            hold(step);
+            bytes += step;
         }
-        return new Begun(read.iterator(), runs);
+        return new Begun(read.iterator(), bytes, runs);
     }
 
     private void hold(long bytes) {
@@ -115,7 +127,10 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
             return part.unread.next();
         }
         SeriesColumns run = part.read.next();
-        hold(-bytes(run));
+        if (!part.read.hasNext()) {
+            hold(-part.bytes);
+            part = new Begun(Collections.emptyIterator(), 0, part.unread);
+        }
         return run;
     }
 

@@ -52,14 +52,19 @@ final class BlockDecoder {
         return stamps;
     }
 
-    /** Fills the values of a column; returns the strings that they number, null for other types. */
+    /**
+     * Decodes the first values of a column.
+     *
+     * @param into is filled: of at least one row, and at most of all
+     * @return the strings that they number, null for other types
+     */
     byte[][] column(int column, FieldType type, long[] into) {
         int from = starts[column + 2];
         int to = starts[column + 3];
         switch (type) {
             case FLOAT -> FloatColumn.read(bytes, from, to, rows, into);
-            case INTEGER, UNSIGNED -> IntColumn.read(bytes, from, to, rows, into);
-            case BOOLEAN -> IntColumn.readFrames(bytes, from, to, rows, into, 0);
+            case INTEGER, UNSIGNED -> IntColumn.read(bytes, from, to, into.length, into);
+            case BOOLEAN -> IntColumn.readFrames(bytes, from, to, into.length, into, 0);
             case STRING -> {
                 return TextColumn.read(bytes, from, to, rows, into);
             }

@@ -62,7 +62,7 @@ public final class BlockReader {
             return first <= maxTime && last >= minTime;
         }
         arrays.takeBack();
-        long[] times = array(file.rows(block));
+        long[] times = arrays.takeAtLeast(file.rows(block));
         try {
             decoder(block).times(times);
         } catch (MalformedException e) {
@@ -72,8 +72,8 @@ public final class BlockReader {
         return found >= 0 || times[~found] <= maxTime;
     }
 
-    long[] array(int length) {
-        return arrays.take(length);
+    ColumnArrays arrays() {
+        return arrays;
     }
 
     /**

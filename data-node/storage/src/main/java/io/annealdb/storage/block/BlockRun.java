@@ -31,13 +31,13 @@ final class BlockRun extends Run {
     }
 
     @Override
-    protected void load() {
+    protected void load(boolean whole) {
         decoder = reader.decoder(block);
         size = file.rows(block);
         bits = new long[columns.length][];
         texts = new byte[columns.length][][];
         try {
-            keys = reader.array(size);
+            keys = whole ? reader.arrays().take(size) : reader.arrays().takeAtLeast(size);
             decoder.times(keys);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
@@ -45,12 +45,12 @@ final class BlockRun extends Run {
     }
 
     @Override
-    protected void loadLane(int lane) {
+    protected void loadLane(int lane, int rows) {
         int column = columns[lane];
         if (column < 0) {
             return;
         }
-        long[] values = reader.array(file.rows(block));
+        long[] values = reader.arrays().take(rows);
         try {
             texts[lane] = decoder.column(column, file.shape(block).type(column), values);
         } catch (MalformedException e) {
@@ -61,7 +61,7 @@ final class BlockRun extends Run {
 
     @Override
     protected long[] part(long[] column, int from, int to) {
-        long[] part = reader.array(to - from);
+        long[] part = reader.arrays().take(to - from);
         System.arraycopy(column, from, part, 0, part.length);
         return part;
     }

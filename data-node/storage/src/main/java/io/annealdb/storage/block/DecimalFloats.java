@@ -182,12 +182,14 @@ final class DecimalFloats {
             values[i] = in.readLong();
         }
         int at = in.position();
-        long[] corrections = new long[corrected ? count : 0];
-        at = IntColumn.readFrames(source, at, to, corrections.length, corrections, 0);
-        IntColumn.read(source, at, to, count, into);
-        divide(into, count, DIVISORS[number]);
+        int wanted = Math.min(count, into.length);
+        long[] corrections = new long[corrected ? wanted : 0];
+        IntColumn.readFrames(source, at, to, corrections.length, corrections, 0);
+        at = IntColumn.skipFrames(source, at, to, corrected ? count : 0);
+        IntColumn.read(source, at, to, wanted, into);
+        divide(into, wanted, DIVISORS[number]);
         correct(into, corrections);
-        for (int i = 0; i < missed; i++) {
+        for (int i = 0; i < missed && places[i] < wanted; i++) {
             into[places[i]] = values[i];
         }
     }

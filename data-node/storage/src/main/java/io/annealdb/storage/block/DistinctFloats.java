@@ -49,8 +49,9 @@ final class DistinctFloats {
         if (values.length > 0) {
             FloatColumn.read(source, in.position(), end, values.length, values);
         }
-        IntColumn.readFrames(source, end, to, count, into, 0);
-        for (int i = 0; i < count; i++) {
+        int wanted = Math.min(count, into.length);
+        IntColumn.readFrames(source, end, to, wanted, into, 0);
+        for (int i = 0; i < wanted; i++) {
             if (into[i] < 0 || into[i] >= values.length) {
                 throw new MalformedException("value " + into[i] + " of " + values.length);
             }

@@ -58,6 +58,9 @@ final class FloatColumn {
     }
 
     /**
+     * Reads the first values, as many as the array takes.
+     *
+     * @param count of all values
      * @throws MalformedException if the bytes are no such column
      */
     static void read(byte[] source, int from, int to, int count, long[] into) {
@@ -65,7 +68,7 @@ final class FloatColumn {
         switch (in.readByte()) {
             case DECIMAL -> DecimalFloats.read(source, in, to, count, into, false);
             case NEAR_DECIMAL -> DecimalFloats.read(source, in, to, count, into, true);
-            case XOR -> XorFloats.read(source, in, to, count, into);
+            case XOR -> XorFloats.read(source, in, to, Math.min(count, into.length), into);
             case DICTIONARY -> DistinctFloats.read(source, in, to, count, into);
             default -> throw new MalformedException("unknown float codec");
         }

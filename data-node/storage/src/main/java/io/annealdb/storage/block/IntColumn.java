@@ -34,6 +34,7 @@ final class IntColumn {
         }
     }
 
+    /** Reads the first so many numbers. */
     static void read(byte[] source, int from, int to, int count, long[] into) {
         ByteReader in = new ByteReader(source, from, to);
         int codec = in.readByte();
@@ -74,8 +75,18 @@ final class IntColumn {
         }
     }
 
-    /** Reads what {@link #writeFrames} wrote; returns where it ends. */
-    static int readFrames(byte[] source, int from, int to, int count, long[] into, int into0) {
+    /** Where the frames of so many numbers end. */
+    static int skipFrames(byte[] source, int from, int to, int count) {
+        int at = from;
+        for (int done = 0; done < count; done += FRAME) {
+            int length = Math.min(FRAME, count - done);
+            at += 1 + PackedBits.bytes(length, widthAt(source, at, to, length));
+        }
+        return at;
+    }
+
+    /** Reads the first so many of the numbers that {@link #writeFrames} wrote. */
+    static void readFrames(byte[] source, int from, int to, int count, long[] into, int into0) {
         int at = from;
         for (int done = 0; done < count; done += FRAME) {
             int length = Math.min(FRAME, count - done);
@@ -83,7 +94,6 @@ final class IntColumn {
             PackedBits.read(source, at, length, width, into, into0 + done);
             at += PackedBits.bytes(length, width);
         }
-        return at;
     }
 
     private static int widthAt(byte[] source, int at, int to, int length) {

@@ -70,7 +70,7 @@ final class TextColumn {
         IntColumn.writeFrames(numberOf, count, out);
     }
 
-    /** Fills numbers; returns the distinct strings that they number. */
+    /** Reads as many of the first numbers as fit; returns the strings that they number. */
     static byte[][] read(byte[] source, int from, int to, int count, long[] into) {
         ByteReader in = new ByteReader(source, from, to);
         int form = in.readByte();
@@ -87,8 +87,9 @@ final class TextColumn {
         for (int i = 0; i < distinct; i++) {
             texts[i] = inner.readBlock();
         }
-        IntColumn.readFrames(source, in.position(), to, count, into, 0);
-        for (int i = 0; i < count; i++) {
+        int wanted = Math.min(count, into.length);
+        IntColumn.readFrames(source, in.position(), to, wanted, into, 0);
+        for (int i = 0; i < wanted; i++) {
             if (into[i] < 0 || into[i] >= distinct) {
                 throw new MalformedException("string " + into[i] + " of " + distinct);
             }

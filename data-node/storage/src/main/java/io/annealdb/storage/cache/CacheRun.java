@@ -26,7 +26,7 @@ final class CacheRun extends Run {
     }
 
     @Override
-    protected void load() {
+    protected void load(boolean whole) {
         size = places.length;
         keys = new long[size];
         times(cache, places, keys);
@@ -35,7 +35,7 @@ final class CacheRun extends Run {
     }
 
     @Override
-    protected void loadLane(int lane) {
+    protected void loadLane(int lane, int rows) {
         int column = columns[lane];
         if (column < 0) {
             return;

@@ -29,6 +29,9 @@ public abstract class Run {
 
     int at;
 
+    /** How many rows of a loaded run are not after the range: no other value is decoded. */
+    private int decoded;
+
     /** Whether the merge goes back in time; of a loaded run. */
     private boolean descending;
 
@@ -79,9 +82,9 @@ public abstract class Run {
     }
 
     private void decode(int lane) {
-        loadLane(lane);
+        loadLane(lane, decoded);
         if (descending && bits[lane] != null) {
-            reverse(bits[lane], rows());
+            reverse(bits[lane], decoded);
         }
     }
 
@@ -97,11 +100,20 @@ public abstract class Run {
         return ascending ? minTime : ~maxTime;
     }
 
-    /** Fills size and keys, which are times, in ascending order; makes room for the lanes. */
-    protected abstract void load();
+    /**
+     * Fills size and keys, which are times, in ascending order; makes room for the lanes.
+     *
+     * @param whole whether all rows are in the range: then keys that are no longer than the size
+     *     need no copy
+     */
+    protected abstract void load(boolean whole);
 
-    /** Fills bits and texts of a lane beside them; leaves null what the shape does not have. */
-    protected abstract void loadLane(int lane);
+    /**
+     * Fills bits and texts of a lane beside them; leaves null what the shape does not have.
+     *
+     * @param rows how many of the first are needed, at least one
+     */
+    protected abstract void loadLane(int lane, int rows);
 
     /** Fills stamps and their table, in ascending order of time. */
     protected abstract void loadStamps();
@@ -116,10 +128,14 @@ public abstract class Run {
 
     /** The same, but for the lanes: {@link #values} loads those that are asked for. */
     final void openTimes(boolean ascending, boolean withStamps, long from, long to) {
-        load();
+        load(from <= minTime && maxTime <= to);
         if (withStamps) {
             loadStamps();
         }
+        if (keys[size - 1] > to) {
+            size = Math.max(1, lowerBound(0, to + 1));
+        }
+        decoded = size;
         descending = !ascending;
         if (descending) {
             turn();

@@ -37,6 +37,22 @@ class ColumnCodecTest {
         return end - 8;
     }
 
+    /** The same of doubles, and each array that is shorter gets the first of them. */
+    private static int roundTripOfDoubles(long[] bits) {
+        for (int wanted : COUNTS) {
+            long[] first = new long[Math.min(wanted, bits.length)];
+            roundTrip(
+                    bits,
+                    FloatColumn::write,
+                    (source, from, to, count, into) -> {
+                        FloatColumn.read(source, from, to, count, first);
+                        FloatColumn.read(source, from, to, count, into);
+                    });
+            assertThat(first).isEqualTo(Arrays.copyOf(bits, first.length));
+        }
+        return roundTrip(bits, FloatColumn::write, FloatColumn::read);
+    }
+
     private static long[] drawn(int count, LongUnaryOperator value) {
         long[] values = new long[count];
         for (int i = 0; i < count; i++) {
@@ -100,7 +116,7 @@ class ColumnCodecTest {
                                             case 8 -> bits(-0.1 * random.nextInt(9) - 0.0);
                                             default -> bits(1e15 + i);
                                         });
-                roundTrip(values, FloatColumn::write, FloatColumn::read);
+                roundTripOfDoubles(values);
             }
         }
     }
@@ -151,10 +167,9 @@ class ColumnCodecTest {
             hundredths += random.nextInt(101) - 50;
             walk[i] = bits(hundredths / 100.0);
         }
-        assertThat(roundTrip(walk, FloatColumn::write, FloatColumn::read))
-                .isLessThan(1024 * 11 / 10);
+        assertThat(roundTripOfDoubles(walk)).isLessThan(1024 * 11 / 10);
         long[] constant = drawn(1024, i -> bits(99.5));
-        assertThat(roundTrip(constant, FloatColumn::write, FloatColumn::read)).isLessThan(30);
+        assertThat(roundTripOfDoubles(constant)).isLessThan(30);
     }
 
     @Test
@@ -170,10 +185,9 @@ class ColumnCodecTest {
                             }
                             return bits(sum / 5);
                         });
-        assertThat(roundTrip(means, FloatColumn::write, FloatColumn::read))
-                .isLessThan(1024 * 7 / 4);
+        assertThat(roundTripOfDoubles(means)).isLessThan(1024 * 7 / 4);
         long[] states = drawn(1024, i -> bits((1 + random.nextInt(200)) * Math.PI));
-        assertThat(roundTrip(states, FloatColumn::write, FloatColumn::read))
+        assertThat(roundTripOfDoubles(states))
                 .as("200 doubles of any kind, and a byte for each value")
                 .isLessThan(1024 + 200 * 8);
     }
@@ -182,8 +196,7 @@ class ColumnCodecTest {
     void fractionsTakeNoMoreThanWhatWasCounted() {
         Random random = new Random(8);
         long[] aMinute = drawn(1024, i -> bits(random.nextInt(4096) / 60.0));
-        assertThat(roundTrip(aMinute, FloatColumn::write, FloatColumn::read))
-                .isLessThan(1024 * 13 / 8);
+        assertThat(roundTripOfDoubles(aMinute)).isLessThan(1024 * 13 / 8);
         long[] means =
                 drawn(
                         1024,
@@ -191,8 +204,7 @@ class ColumnCodecTest {
                             int of = 2 + random.nextInt(8);
                             return bits((double) random.nextInt(100 * of) / of);
                         });
-        assertThat(roundTrip(means, FloatColumn::write, FloatColumn::read))
-                .isLessThan(1024 * 19 / 8);
+        assertThat(roundTripOfDoubles(means)).isLessThan(1024 * 19 / 8);
     }
 
     @Test

@@ -28,6 +28,8 @@ final class JsonRows {
     private final RowFrame frame = new RowFrame(); // of a series that is not kept
 
     private final RowTime time;
+    private StoredColumns tagsOf; // null before the first row
+    private TagTexts tags;
 
     JsonRows(Epoch epoch) {
         this.time = new RowTime(epoch);
@@ -64,11 +66,11 @@ final class JsonRows {
             for (int first = row; row < block.ends()[series]; row++) {
                 if (rows.runs()[row] != run) {
                     run = rows.runs()[row];
-                    TagTexts tags = head.tags(run);
-                    frame.take(run.columns(), tags, block.tags().size());
+                    TagTexts texts = head.tags(run);
+                    frame.take(run.columns(), texts, block.tags().size());
                     if (row == first) {
                         out.putAscii(series == 0 ? "" : ",");
-                        head.write(tags, out);
+                        head.write(texts, out);
                     }
                 }
                 out.putAscii(row == first ? "" : ",");
@@ -116,8 +118,12 @@ final class JsonRows {
         return frames[number];
     }
 
-    private static void take(StoredRun run, RowFrame into) {
-        into.take(run.columns(), new TagTexts(run.series(), run.columns().tags()), 0);
+    private void take(StoredRun run, RowFrame into) {
+        if (tagsOf != run.columns()) {
+            tagsOf = run.columns();
+            tags = new TagTexts(tagsOf.tags());
+        }
+        into.take(tagsOf, tags.of(run.series()), 0);
     }
 
     private void value(StoredRun run, int place, FieldType type, long bits) {

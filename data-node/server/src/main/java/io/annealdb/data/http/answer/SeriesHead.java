@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class SeriesHead {
     private final String[] names; // of the tags
     private final TextBuffer[] before; // by tag; then what follows the last
-    private String[] asked; // those tags, and the ones that columns show
+    private TagTexts texts; // of those tags, and the ones that columns show
 
     SeriesHead(SeriesBlock block) {
         names = block.tags().toArray(String[]::new);
@@ -36,14 +36,15 @@ final class SeriesHead {
         last.putAscii("],\"values\":[");
     }
 
-    /** The tags that the series is grouped by, and behind them those that its rows show. */
+    /** The tags that the series is grouped by, and after them those that its rows show. */
     TagTexts tags(StoredRun run) {
-        if (asked == null) {
+        if (texts == null) {
             StoredColumns columns = run.columns();
-            asked = Arrays.copyOf(names, names.length + columns.tags().length);
+            String[] asked = Arrays.copyOf(names, names.length + columns.tags().length);
             System.arraycopy(columns.tags(), 0, asked, names.length, columns.tags().length);
+            texts = new TagTexts(asked);
         }
-        return new TagTexts(run.series(), asked);
+        return texts.of(run.series());
     }
 
     /**

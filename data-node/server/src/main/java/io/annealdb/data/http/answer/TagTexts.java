@@ -1,29 +1,38 @@
 package io.annealdb.data.http.answer;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TagFinder;
 
-/** The values of some tags of a series, as JSON: copied out of its key where nothing is escaped. */
+/**
+ * The values of some tags of one series after another, as JSON: copied out of its key where nothing
+ * is escaped. For one thread.
+ */
 final class TagTexts {
-    private final byte[] key;
-    private final int[] places;
-    private final String[] values; // where the key must be parsed; else null
+    private final TagFinder finder;
+    private byte[] key;
+    private String[] values; // where the key must be parsed; else null
 
     /**
-     * @param names null in places where no tag is asked for
+     * @param names null where no tag is asked for
      */
-    TagTexts(SeriesKey series, String[] names) {
+    TagTexts(String[] names) {
+        finder = new TagFinder(names);
+    }
+
+    /** Becomes those of a series. */
+    TagTexts of(SeriesKey series) {
         key = series.bytes();
-        places = series.places(names);
-        values = places == null ? series.tags(names) : null;
+        values = finder.find(series) ? null : finder.values(series);
+        return this;
     }
 
     boolean isEmpty(int tag) {
-        return values == null ? places[2 * tag + 1] == places[2 * tag + 2] : values[tag].isEmpty();
+        return values == null ? finder.begin(tag) == finder.end(tag) : values[tag].isEmpty();
     }
 
     void quote(int tag, TextBuffer out) {
         if (values == null) {
-            JsonText.quote(key, places[2 * tag + 1], places[2 * tag + 2], out);
+            JsonText.quote(key, finder.begin(tag), finder.end(tag), out);
         } else {
             JsonText.quote(values[tag], out);
         }

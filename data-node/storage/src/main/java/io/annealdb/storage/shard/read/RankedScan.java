@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TagFinder;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CachedSeries;
@@ -44,7 +45,7 @@ final class RankedScan {
     private final Snapshot snapshot;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
-    private final String[] tags;
+    private final TagFinder tags;
     private final List<Snapshot.Part> caches;
     private final SeriesReader reader;
 
@@ -57,7 +58,7 @@ final class RankedScan {
         this.snapshot = snapshot;
         this.lanesOf = lanesOf;
         this.scan = scan;
-        this.tags = scan.filteredRanking().orElseThrow().toArray(String[]::new);
+        this.tags = new TagFinder(scan.filteredRanking().orElseThrow().toArray(String[]::new));
         this.caches = snapshot.caches();
         this.reader = new SeriesReader(snapshot);
     }
@@ -90,7 +91,7 @@ final class RankedScan {
 
         private String[] values() {
             if (values == null) {
-                values = series.key().tags(tags);
+                values = tags.values(series.key());
             }
             return values;
         }
@@ -98,7 +99,7 @@ final class RankedScan {
         @Override
         public int compareTo(Rank other) {
             int order = Long.compare(time, other.time);
-            if (order == 0 && tags.length > 0) {
+            if (order == 0 && !tags.isEmpty()) {
                 order = Arrays.compare(values(), other.values());
             }
             if (order == 0) {

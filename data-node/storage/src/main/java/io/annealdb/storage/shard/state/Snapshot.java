@@ -49,7 +49,7 @@ public record Snapshot(
     /** A cache and the place up to which it is read. */
     public record Part(RowCache cache, long mark) {
         public CachedSeries held(SeriesKey key) {
-            return cache.held(key);
+            return mark == 0 ? null : cache.held(key);
         }
     }
 

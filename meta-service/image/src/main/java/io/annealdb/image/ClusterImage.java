@@ -6,6 +6,7 @@ import io.annealdb.image.history.HistoryPoint;
 import io.annealdb.image.history.Recovery;
 import io.annealdb.image.repair.AcceptedLoss;
 import io.annealdb.image.repair.RepairConfig;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.HashKey;
@@ -242,7 +243,7 @@ public final class ClusterImage {
     }
 
     public Optional<DatabaseInfo> database(String name) {
-        return databases.stream().filter(database -> database.name().equals(name)).findFirst();
+        return Each.first(databases, database -> database.name().equals(name));
     }
 
     public Optional<DatabaseInfo> database(long id) {

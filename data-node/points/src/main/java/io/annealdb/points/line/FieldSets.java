@@ -6,9 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The sets of fields that a body's lines have shown so far, and the shapes they lead to. */
 final class FieldSets {
@@ -51,7 +52,7 @@ final class FieldSets {
 
     private FieldSet make(int[] nameFrom, int[] nameTo, FieldType[] types, int count) {
         byte[][] names = new byte[count][];
-        Map<String, Integer> lastOf = new LinkedHashMap<>();
+        SortedMap<String, Integer> lastOf = new TreeMap<>();
         for (int i = 0; i < count; i++) {
             names[i] = Arrays.copyOfRange(body, nameFrom[i], nameTo[i] + 1);
             names[i][names[i].length - 1] = '=';
@@ -61,14 +62,13 @@ final class FieldSets {
         if (lastOf.isEmpty()) {
             return null;
         }
-        List<String> sorted = lastOf.keySet().stream().sorted().toList();
         List<Shape.Column> shapeColumns = new ArrayList<>();
         int[] columns = new int[count];
         Arrays.fill(columns, -1);
-        for (String name : sorted) {
-            int field = lastOf.get(name);
+        for (Map.Entry<String, Integer> last : lastOf.entrySet()) {
+            int field = last.getValue();
             columns[field] = shapeColumns.size();
-            shapeColumns.add(new Shape.Column(name, types[field]));
+            shapeColumns.add(new Shape.Column(last.getKey(), types[field]));
         }
         Shape shape = new Shape(shapeColumns);
         Integer index = shapeIndex.putIfAbsent(shape, shapes.size());

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
@@ -69,7 +70,7 @@ public record Aggregation(
 
     /** Whether a state grows with the different values of its bucket, and can be sent. */
     boolean keepsValues() {
-        return calls.stream().anyMatch(this::keepsValues);
+        return Each.any(calls, this::keepsValues);
     }
 
     private boolean keepsValues(Aggregate call) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
@@ -101,7 +102,7 @@ final class AggregationCodec {
         long lookback = in.readUnsigned();
         return new Aggregation(
                 tags,
-                calls.stream().map(call -> call.lookingBack(lookback)).toList(),
+                Each.map(calls, call -> call.lookingBack(lookback)),
                 new ReadTimes(min, max, buckets, ascending, lookback));
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -49,7 +50,7 @@ public final class ColumnReader {
      *     not asked for: a scan would count its rows to its limit
      */
     public ColumnReader(List<Wanted> wanted, Predicate<Wanted> readable) {
-        this(wanted, wanted.stream().filter(readable).map(Wanted::name).toList());
+        this(wanted, Each.map(Each.filter(wanted, readable), Wanted::name));
     }
 
     /**
@@ -60,7 +61,7 @@ public final class ColumnReader {
         Map<String, Integer> placeOf = new LinkedHashMap<>();
         fields.forEach(name -> placeOf.putIfAbsent(name, placeOf.size()));
         this.scanned = List.copyOf(placeOf.keySet());
-        this.places = wanted.stream().mapToInt(w -> placeOf.getOrDefault(w.name(), -1)).toArray();
+        this.places = Each.toInts(wanted, w -> placeOf.getOrDefault(w.name(), -1));
     }
 
     List<Wanted> wanted() {

@@ -8,7 +8,6 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.ast.Expr;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -24,7 +23,7 @@ final class FilterCodec {
     static void write(ColumnReader.Wanted column, ByteWriter out) {
         out.writeText(column.name());
         list(
-                Optional.ofNullable(column.type()).stream().toList(),
+                column.type() == null ? List.<FieldType>of() : List.of(column.type()),
                 out,
                 type -> out.writeByte(type.code()));
         out.writeByte(column.asStored() ? 1 : 0);

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterators;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
@@ -53,7 +54,7 @@ final class GroupStates {
     GroupStates(Aggregation what, PickedRow beside) {
         this.what = what;
         this.buckets = new Buckets(what.times().ascending());
-        this.picks = what.calls().stream().anyMatch(Aggregate::keepsTimes);
+        this.picks = Each.any(what.calls(), Aggregate::keepsTimes);
         for (Aggregate call : what.calls()) {
             states.add(
                     call.argument().field()

@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DataType;
@@ -12,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A SELECT on the fields and tags at hand: wildcards expanded, every name a typed column. A row of
@@ -52,13 +52,12 @@ public record BoundSelect(
         CallBinder binder = new CallBinder(select.interval(), schema.tagsHaveRows());
         FieldExpansion expansion = new FieldExpansion(select, schema);
         List<SelectStatement.Field> pointTags = expansion.pointTags();
-        List<SelectStatement.Field> fields =
-                Stream.concat(expansion.fields().stream(), pointTags.stream())
-                        .map(
-                                field ->
-                                        new SelectStatement.Field(
-                                                column(field.expression(), schema), field.alias()))
-                        .toList();
+        List<SelectStatement.Field> fields = new ArrayList<>(expansion.fields());
+        fields.addAll(pointTags);
+        fields.replaceAll(
+                field ->
+                        new SelectStatement.Field(
+                                column(field.expression(), schema), field.alias()));
         List<FieldType> types = new ArrayList<>();
         fields.forEach(
                 field -> types.add(InfluxTypes.shown(ExprTypes.of(field.expression(), binder))));
@@ -68,21 +67,18 @@ public record BoundSelect(
         columnPlaces.replaceAll((ref, place) -> place + callPlaces.size());
         Map<Expr, Integer> places = new LinkedHashMap<>(callPlaces);
         places.putAll(columnPlaces);
-        List<CallSpec> calls =
-                callPlaces.keySet().stream().map(call -> binder.spec((Expr.Call) call)).toList();
+        List<CallSpec> calls = Each.map(callPlaces.keySet(), call -> binder.spec((Expr.Call) call));
         List<String> namesAround = ColumnNames.withoutNumbers(fields);
         return new BoundSelect(
                 select,
                 columnNames(fields, pointTags.size()),
                 pointTags.size(),
                 namesAround,
-                fields.stream().map(f -> RowExpr.compile(f.expression(), places)).toList(),
+                Each.map(fields, f -> RowExpr.compile(f.expression(), places)),
                 types,
                 calls,
-                calls.stream().flatMap(BoundSelect::aggregate).distinct().toList(),
-                columnPlaces.keySet().stream()
-                        .map(ref -> column((Expr.VarRef) ref, schema))
-                        .toList(),
+                aggregates(calls),
+                Each.map(columnPlaces.keySet(), ref -> column((Expr.VarRef) ref, schema)),
                 expansion.dimensions(),
                 shownTags(fields, namesAround, schema),
                 schema.tagsHaveRows() ? "" : null);
@@ -271,13 +267,22 @@ public record BoundSelect(
         }
     }
 
-    /** The aggregate at the bottom of a call; none where stored values are transformed. */
-    private static Stream<CallSpec.Aggregate> aggregate(CallSpec call) {
-        if (call instanceof CallSpec.Aggregate aggregate) {
-            return Stream.of(aggregate);
+    /**
+     * The aggregates at the bottom of calls, each once; stored values that are transformed have
+     * none.
+     */
+    private static List<CallSpec.Aggregate> aggregates(List<CallSpec> calls) {
+        List<CallSpec.Aggregate> found = new ArrayList<>();
+        for (CallSpec call : calls) {
+            CallSpec bottom = call;
+            while (bottom instanceof CallSpec.Transformation outer
+                    && outer.input() instanceof CallSpec inner) {
+                bottom = inner;
+            }
+            if (bottom instanceof CallSpec.Aggregate aggregate) {
+                found.add(aggregate);
+            }
         }
-        return ((CallSpec.Transformation) call).input() instanceof CallSpec inner
-                ? aggregate(inner)
-                : Stream.empty();
+        return List.copyOf(found.size() < 2 ? found : new LinkedHashSet<>(found));
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import java.util.ArrayList;
@@ -33,9 +34,8 @@ final class ColumnNames {
 
     /** How a statement around this one knows them: by the first of several of one name. */
     static List<String> withoutNumbers(List<SelectStatement.Field> fields) {
-        return fields.stream()
-                .map(field -> field.alias() == null ? name(field.expression()) : field.alias())
-                .toList();
+        return Each.map(
+                fields, field -> field.alias() == null ? name(field.expression()) : field.alias());
     }
 
     private static String unused(String name, Map<String, Integer> taken) {

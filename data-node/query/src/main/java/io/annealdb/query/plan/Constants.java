@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
@@ -18,8 +19,7 @@ final class Constants {
             return inner instanceof Expr.Binary ? new Expr.Paren(inner) : inner;
         }
         if (expr instanceof Expr.Call call) {
-            return new Expr.Call(
-                    call.name(), call.arguments().stream().map(Constants::folded).toList());
+            return new Expr.Call(call.name(), Each.map(call.arguments(), Constants::folded));
         }
         if (!(expr instanceof Expr.Binary binary)) {
             return expr;

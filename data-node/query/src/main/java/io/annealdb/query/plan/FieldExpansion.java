@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DataType;
@@ -94,8 +95,7 @@ final class FieldExpansion {
                                                 ? new Expr.VarRef(name, DataType.ANY_FIELD)
                                                 : new Expr.VarRef(name)));
         boolean tagsToo =
-                !refs.isEmpty()
-                        && select.dimensions().stream().allMatch(d -> d instanceof Expr.VarRef);
+                !refs.isEmpty() && Each.all(select.dimensions(), d -> d instanceof Expr.VarRef);
         if (tagsToo) {
             Set<String> grouped = Set.copyOf(dimensions());
             schema.tags().stream()

@@ -1,7 +1,9 @@
 package io.annealdb.query.plan;
 
-import java.util.Arrays;
+import com.google.common.collect.Maps;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** The functions that make one value of the values of a row; null of what is no number. */
@@ -25,6 +27,9 @@ public enum MathFunction {
     CEIL(1),
     ROUND(1);
 
+    private static final Map<String, MathFunction> BY_NAME =
+            Maps.uniqueIndex(List.of(values()), each -> each.name().toLowerCase(Locale.ROOT));
+
     private final int arguments;
 
     MathFunction(int arguments) {
@@ -32,9 +37,7 @@ public enum MathFunction {
     }
 
     public static Optional<MathFunction> named(String name) {
-        return Arrays.stream(values())
-                .filter(each -> each.name().toLowerCase(java.util.Locale.ROOT).equals(name))
-                .findFirst();
+        return Optional.ofNullable(BY_NAME.get(name));
     }
 
     int arguments() {

@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Fill;
@@ -25,8 +26,7 @@ public final class SelectCompiler {
         this.statement = statement;
         this.now = now;
         this.around = around;
-        this.ofSubqueries =
-                statement.sources().stream().allMatch(from -> from instanceof Source.Subquery);
+        this.ofSubqueries = Each.all(statement.sources(), from -> from instanceof Source.Subquery);
         if (statement.timeZone() != null) {
             this.zone = zone(statement.timeZone());
         } else {
@@ -146,7 +146,7 @@ public final class SelectCompiler {
             return new Expr.Call("distinct", List.of(new Expr.VarRef(distinct.field())));
         }
         if (expr instanceof Expr.Call call) {
-            return new Expr.Call(call.name(), call.arguments().stream().map(this::normal).toList());
+            return new Expr.Call(call.name(), Each.map(call.arguments(), this::normal));
         }
         if (expr instanceof Expr.Paren paren) {
             return new Expr.Paren(normal(paren.inner()));

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  * series; any other goes to the shard.
  */
 final class FetchedRows implements SeriesSource {
+    /** So few are looked through for each series that is asked for. */
+    private static final int FEW_RUNS = 4;
+
     private final SeriesSource shard;
     private final ShardContent.Scan fetched;
     private final List<SeriesColumns> runs;
@@ -75,11 +79,13 @@ final class FetchedRows implements SeriesSource {
             return runs;
         }
         if (predicate instanceof SeriesPredicate.SeriesIs one) {
-            if (bySeries == null) {
+            if (bySeries == null && runs.size() > FEW_RUNS) {
                 bySeries = runs.stream().collect(Collectors.groupingBy(SeriesColumns::series));
             }
-            return bySeries.getOrDefault(one.key(), List.of());
+            if (bySeries != null) {
+                return bySeries.getOrDefault(one.key(), List.of());
+            }
         }
-        return runs.stream().filter(run -> predicate.matches(run.series())).toList();
+        return Each.filter(runs, run -> predicate.matches(run.series()));
     }
 }

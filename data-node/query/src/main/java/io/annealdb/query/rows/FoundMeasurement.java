@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
@@ -112,10 +113,9 @@ public record FoundMeasurement(
     /** Announces a scan of some of its sources, in their order. */
     Prefetch prefetch(List<SeriesSource> inOrder, ShardContent.Scan scan) {
         List<ShardSource> stored =
-                inOrder.stream()
-                        .filter(ShardSource.class::isInstance)
-                        .map(ShardSource.class::cast)
-                        .toList();
+                Each.map(
+                        Each.filter(inOrder, ShardSource.class::isInstance),
+                        ShardSource.class::cast);
         return stored.isEmpty() ? Prefetch.NONE : shards.prefetch(stored, scan);
     }
 

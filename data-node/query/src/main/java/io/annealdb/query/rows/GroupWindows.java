@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -14,8 +15,10 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -87,7 +90,7 @@ public final class GroupWindows {
         while (current >= windowEnd) {
             nextWindow();
         }
-        return groups.parts(group).stream().map(this::located).toList();
+        return Each.map(groups.parts(group), this::located);
     }
 
     private Part located(Part part) {
@@ -111,13 +114,13 @@ public final class GroupWindows {
         while (count < groupsMax && current + count < inOrder.size()) {
             List<Part> more = groups.parts(inOrder.get(current + count));
             keyBytes += keyBytes(more);
-            if (keyBytes > KEY_BYTES_MAX || !more.stream().allMatch(Part::isFew)) {
+            if (keyBytes > KEY_BYTES_MAX || !Each.all(more, Part::isFew)) {
                 break;
             }
-            more.stream().filter(part -> part.source() instanceof ShardSource).forEach(parts::add);
+            parts.addAll(Each.filter(more, part -> part.source() instanceof ShardSource));
             count++;
         }
-        if (inOrder.size() == 1 || parts.stream().noneMatch(GroupWindows::isElsewhere)) {
+        if (inOrder.size() == 1 || Each.none(parts, GroupWindows::isElsewhere)) {
             windowEnd = current + Math.max(1, count);
         } else {
             fetchWindow(parts, count);
@@ -125,11 +128,15 @@ public final class GroupWindows {
     }
 
     private static long keyBytes(List<Part> parts) {
-        return parts.stream()
-                .flatMap(part -> part.named().stream())
-                .distinct()
-                .mapToLong(SeriesKey::heapBytes)
-                .sum();
+        return Each.sum(keys(parts), SeriesKey::heapBytes);
+    }
+
+    private static Set<SeriesKey> keys(List<Part> parts) {
+        Set<SeriesKey> keys = new LinkedHashSet<>();
+        for (Part part : parts) {
+            keys.addAll(part.named());
+        }
+        return keys;
     }
 
     private static boolean isElsewhere(Part part) {
@@ -195,11 +202,6 @@ public final class GroupWindows {
     }
 
     private static SeriesPredicate named(List<Part> parts) {
-        return new SeriesPredicate.Any(
-                parts.stream()
-                        .flatMap(part -> part.named().stream())
-                        .distinct()
-                        .<SeriesPredicate>map(SeriesPredicate.SeriesIs::new)
-                        .toList());
+        return new SeriesPredicate.Any(Each.map(keys(parts), SeriesPredicate.SeriesIs::new));
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -172,7 +173,7 @@ public final class MeasurementRead {
 
     /** Whether a scan without a filter may stop at a limit: all rows are shown that it counts. */
     private boolean limitable() {
-        return filter.exact() && reader.scanned().stream().noneMatch(found.mixedFields()::contains);
+        return filter.exact() && Each.none(reader.scanned(), found.mixedFields()::contains);
     }
 
     /** Whether the rows are a subquery's answer. */
@@ -196,10 +197,7 @@ public final class MeasurementRead {
     }
 
     private SeriesPredicate series(Set<String> measurements) {
-        List<SeriesPredicate> of =
-                measurements.stream()
-                        .<SeriesPredicate>map(SeriesPredicate.MeasurementIs::new)
-                        .toList();
+        List<SeriesPredicate> of = Each.map(measurements, SeriesPredicate.MeasurementIs::new);
         SeriesPredicate named = of.size() == 1 ? of.get(0) : new SeriesPredicate.Any(of);
         return new SeriesPredicate.All(
                 picked == null
@@ -247,7 +245,7 @@ public final class MeasurementRead {
 
     /** Whether the measurement has any of the columns wanted. */
     public boolean hasAny() {
-        return wanted.stream().anyMatch(found::mayGive);
+        return Each.any(wanted, found::mayGive);
     }
 
     /** Whether any row may be shown: where no field is wanted, tags alone are worth none. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -40,12 +41,7 @@ public final class MergedSeries implements OrderedRows {
      */
     public MergedSeries(
             List<SeriesGroups.Part> parts, RowOrder order, long rowsMax, QueryContext context) {
-        this(
-                parts,
-                order,
-                rowsMax,
-                parts.stream().allMatch(part -> part.read().rereadable()),
-                context);
+        this(parts, order, rowsMax, Each.all(parts, part -> part.read().rereadable()), context);
         readSlice();
     }
 
@@ -87,7 +83,7 @@ public final class MergedSeries implements OrderedRows {
     private boolean open() {
         series.clear();
         gathered.clear();
-        List<SeriesGroups.Part> inSlice = parts.stream().filter(this::mayBeInSlice).toList();
+        List<SeriesGroups.Part> inSlice = Each.filter(parts, this::mayBeInSlice);
         Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few = new IdentityHashMap<>();
         for (SeriesGroups.Part part : inSlice) {
             if (part.isFew()) {
@@ -114,7 +110,7 @@ public final class MergedSeries implements OrderedRows {
             Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few) {
         MeasurementRead read = some.get(0).read();
         List<SeriesSource> many =
-                some.stream().filter(part -> !part.isFew()).map(SeriesGroups.Part::source).toList();
+                Each.map(Each.filter(some, part -> !part.isFew()), SeriesGroups.Part::source);
         ShardContent.Scan scan = scanOf(read, read.series(some.get(0).group().measurement()));
         try (SourceScans scans = read.scans(many, scan, context)) {
             for (SeriesGroups.Part part : some) {
@@ -138,10 +134,14 @@ public final class MergedSeries implements OrderedRows {
     }
 
     private List<Iterator<SeriesColumns>> begin(SeriesGroups.Part part) {
-        return part.named().stream()
-                .map(one -> scanOf(part.read(), new SeriesPredicate.SeriesIs(one)))
-                .map(scan -> part.read().scanSoon(part.source(), scan, context))
-                .toList();
+        return Each.map(
+                part.named(),
+                one ->
+                        part.read()
+                                .scanSoon(
+                                        part.source(),
+                                        scanOf(part.read(), new SeriesPredicate.SeriesIs(one)),
+                                        context));
     }
 
     private boolean gather(SeriesGroups.Part part, Iterator<SeriesColumns> runs) {

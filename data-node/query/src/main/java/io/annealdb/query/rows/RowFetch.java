@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
@@ -76,7 +77,7 @@ public final class RowFetch {
         boolean tags = !measurement.isEmpty() && shards.hasTagsBefore();
         Map<SeriesSource, SeriesSource> fetched = new HashMap<>();
         shards.ask(
-                read.sources().stream().map(ShardSource.class::cast).toList(),
+                Each.map(read.sources(), ShardSource.class::cast),
                 new Question.PlannedScan(measurement, tags, scan),
                 (shard, answer) -> {
                     columns.accept(shard, answer.columns());
@@ -85,8 +86,7 @@ public final class RowFetch {
                             .ifPresent(
                                     runs -> fetched.put(shard, new FetchedRows(shard, scan, runs)));
                 });
-        return read.from(
-                read.sources().stream().map(each -> fetched.getOrDefault(each, each)).toList());
+        return read.from(Each.map(read.sources(), each -> fetched.getOrDefault(each, each)));
     }
 
     private boolean hasRoomFor(List<SeriesColumns> runs) {

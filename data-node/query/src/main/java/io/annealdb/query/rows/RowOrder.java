@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.plan.BoundSelect;
@@ -73,7 +74,7 @@ public final class RowOrder {
             if (!column.tag() && (column.type() != FieldType.STRING || column.asStored())) {
                 break;
             }
-            int field = (int) columns.subList(0, place).stream().filter(ColumnRef::field).count();
+            int field = Each.count(columns.subList(0, place), ColumnRef::field);
             texts.add(new Text(place, column.tag() ? -1 : field));
         }
         return new RowOrder(bound.select().ascending(), bound, List.copyOf(texts));

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -14,6 +15,7 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -172,9 +174,7 @@ public final class SeriesGroups {
     }
 
     private static long heapBytes(GroupKey key, List<SeriesKey> named) {
-        return GROUP_BYTES
-                + key.bytes().length
-                + named.stream().mapToLong(SeriesKey::heapBytes).sum();
+        return GROUP_BYTES + key.bytes().length + Each.sum(named, SeriesKey::heapBytes);
     }
 
     private static long heapBytesOfParts(GroupKey key, List<Part> parts) {
@@ -185,10 +185,9 @@ public final class SeriesGroups {
     private Map<ShardSource, Page<SeriesKey>> firstPages(MeasurementRead read, OpenShards shards) {
         Map<ShardSource, Page<SeriesKey>> pages = new HashMap<>();
         List<ShardSource> stored =
-                read.sources().stream()
-                        .filter(ShardSource.class::isInstance)
-                        .map(ShardSource.class::cast)
-                        .toList();
+                Each.map(
+                        Each.filter(read.sources(), ShardSource.class::isInstance),
+                        ShardSource.class::cast);
         if (stored.size() > 1) {
             long share = Math.max(1, pageBytes() / stored.size());
             shards.ask(
@@ -236,7 +235,7 @@ public final class SeriesGroups {
     }
 
     public static List<String> sortedDimensions(BoundSelect bound) {
-        return bound.dimensions().stream().sorted().toList();
+        return Each.sorted(bound.dimensions(), Comparator.naturalOrder());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.Lists;
+import io.annealdb.points.Each;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
@@ -79,9 +80,9 @@ public final class TimeBatches implements OrderedRows {
     public static OrderedRows of(
             List<Part> parts, RowOrder order, long rowsMax, QueryContext context) {
         boolean limited = rowsMax < Long.MAX_VALUE;
-        int scans = parts.stream().mapToInt(TimeBatches::scans).sum();
+        long scans = Each.sum(parts, TimeBatches::scans);
         if (scans <= (limited ? GROUPS_AT_ONCE : SCANS_MAX)
-                || parts.stream().anyMatch(part -> part.read().ofSubquery())) {
+                || Each.any(parts, part -> part.read().ofSubquery())) {
             return new MergedSeries(parts, order, rowsMax, context);
         }
         // By their places: rows that are equal in all else stand in the order of the parts.

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -34,6 +35,7 @@ final class CallSelect extends SelectRun {
     private final OpenShards shards;
     private final ShardTotals asked;
     private final boolean within;
+    private final List<String> tags; // that groups are told apart by, sorted
     private BoundSelect bound;
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
@@ -57,19 +59,22 @@ final class CallSelect extends SelectRun {
         this.shards = shards;
         this.asked = new ShardTotals(shards);
         this.within = within;
+        this.tags = SeriesGroups.sortedDimensions(bound);
         List<ColumnReader.Wanted> wanted = new ArrayList<>();
         for (CallSpec.Aggregate call : bound.aggregates()) {
             wanted.add(ColumnReader.Wanted.of(call.argument()));
         }
-        bound.columns().stream()
-                .filter(ColumnRef::field)
-                .forEach(ref -> wanted.add(ColumnReader.Wanted.of(ref)));
-        this.reads = reads.stream().map(read -> read.wanting(wanted)).toList();
+        for (ColumnRef column : bound.columns()) {
+            if (column.field()) {
+                wanted.add(ColumnReader.Wanted.of(column));
+            }
+        }
+        this.reads = Each.map(reads, read -> read.wanting(wanted));
     }
 
     @Override
     protected Iterator<GroupKey> begin() {
-        boolean storedValues = bound.calls().stream().anyMatch(CallSelect::readsStored);
+        boolean storedValues = Each.any(bound.calls(), CallSelect::readsStored);
         boolean limited = limitsSeries();
         if (storedValues && !limited) {
             stored = GroupValues.together(bound, reads, groupsAscend(), shards, context);
@@ -78,9 +83,7 @@ final class CallSelect extends SelectRun {
             }
         }
         boolean listed =
-                storedValues
-                        || limited
-                        || bound.calls().stream().allMatch(call -> call.column().tag());
+                storedValues || limited || Each.all(bound.calls(), call -> call.column().tag());
         SeriesGroups all =
                 listed
                         ? new SeriesGroups(MeasurementRead.together(reads), bound, shards, context)
@@ -200,8 +203,7 @@ final class CallSelect extends SelectRun {
     }
 
     private Aggregation whatIsAsked() {
-        return new Aggregation(
-                SeriesGroups.sortedDimensions(bound), bound.aggregates(), bound.select().times());
+        return new Aggregation(tags, bound.aggregates(), bound.select().times());
     }
 
     /** Whether shards can say what their rows come to, so that no row is looked at here. */
@@ -244,7 +246,7 @@ final class CallSelect extends SelectRun {
 
     private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
         for (MeasurementRead read :
-                MeasurementRead.together(reads.stream().filter(MeasurementRead::hasAny).toList())) {
+                MeasurementRead.together(Each.filter(reads, MeasurementRead::hasAny))) {
             ShardSequence sequence = ShardSequence.of(what, read, out);
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =

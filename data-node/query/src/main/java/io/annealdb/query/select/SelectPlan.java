@@ -6,15 +6,15 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.MeasurementRead;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * A SELECT on what its FROM names, its subqueries among that. Nothing is read before it is run.
@@ -75,15 +75,9 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
     private QueryResult run(
             List<String> around, boolean within, QueryContext context, Runnable release) {
         BoundSelect grouped = bound().groupedAlsoBy(around);
-        List<String> needed =
-                Stream.concat(
-                                grouped.dimensions().stream(),
-                                grouped.aggregates().stream()
-                                        .flatMap(call -> call.per().stream())
-                                        .map(ColumnRef::name))
-                        .distinct()
-                        .toList();
-        subqueries.forEach(subquery -> subquery.groupAlsoBy(needed));
+        for (SubquerySource subquery : subqueries) {
+            subquery.groupAlsoBy(distinguishingTags(grouped));
+        }
         if (parts.size() == 1) {
             return run(grouped, parts.get(0).reads(), within, context, release);
         }
@@ -97,6 +91,13 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
             Collections.reverse(runs);
         }
         return new SuccessiveRuns(runs, release);
+    }
+
+    /** The tags of its groups, and those by which top() and bottom() pick points. */
+    private static List<String> distinguishingTags(BoundSelect bound) {
+        Set<String> tags = new LinkedHashSet<>(bound.dimensions());
+        bound.aggregates().forEach(call -> call.per().forEach(tag -> tags.add(tag.name())));
+        return List.copyOf(tags);
     }
 
     private SelectRun run(

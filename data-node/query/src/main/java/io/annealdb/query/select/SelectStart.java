@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
@@ -28,7 +29,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns
@@ -175,13 +175,12 @@ public final class SelectStart {
         return statement.sources().size() == 1
                 && statement.sources().get(0) instanceof Source.Measurement measurement
                 && measurement.name() != null
-                && Stream.concat(
-                                select.dimensions().stream(),
-                                select.fields().stream().map(SelectStatement.Field::expression))
-                        .anyMatch(
-                                each ->
-                                        each instanceof Expr.Wildcard
-                                                || each instanceof Expr.Regex);
+                && (Each.any(select.dimensions(), SelectStart::isPattern)
+                        || Each.any(select.fields(), field -> isPattern(field.expression())));
+    }
+
+    private static boolean isPattern(Expr expr) {
+        return expr instanceof Expr.Wildcard || expr instanceof Expr.Regex;
     }
 
     /** The shards of the time that a statement reads, each opened when it is first asked for. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
@@ -60,11 +61,8 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
                 };
         sources.sort(Comparator.comparingLong(begin));
         List<GroupKey> groups =
-                read.measurements().stream()
-                        .map(name -> GroupKey.of(name, List.of(), List.of()))
-                        .toList();
-        List<Aggregate> calls =
-                what.calls().stream().filter(call -> call.argument().field()).toList();
+                Each.map(read.measurements(), name -> GroupKey.of(name, List.of(), List.of()));
+        List<Aggregate> calls = Each.filter(what.calls(), call -> call.argument().field());
         // Two shard groups: the newest is made ahead of its time, and may be empty.
         long firstGroup =
                 sources.stream()
@@ -80,7 +78,7 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
     }
 
     private static boolean isOnly(String function, Aggregation what) {
-        return what.calls().stream().allMatch(call -> call.function().equals(function));
+        return Each.all(what.calls(), call -> call.function().equals(function));
     }
 
     private static boolean arePickedBefore(

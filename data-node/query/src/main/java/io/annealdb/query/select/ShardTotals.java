@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.Holding;
 import io.annealdb.query.SeriesSource;
@@ -52,9 +53,9 @@ final class ShardTotals {
         long min = what.firstTime();
         long max = what.lastTime();
         List<SeriesSource> sources =
-                ShardSequence.firstThenLast(all).stream()
-                        .filter(source -> !((ShardSource) source).isOutside(min, max))
-                        .toList();
+                Each.filter(
+                        ShardSequence.firstThenLast(all),
+                        source -> !((ShardSource) source).isOutside(min, max));
         GroupTotals out = new GroupTotals(what, holding);
         merge(ShardSequence.all(sources), new Question.Totals(series, what), out);
         return out;
@@ -62,8 +63,7 @@ final class ShardTotals {
 
     /** In the order of the shards, whichever answers first. */
     void merge(ShardSequence sequence, Question.Totals question, GroupTotals out) {
-        List<ShardSource> stored =
-                sequence.sources().stream().map(ShardSource.class::cast).toList();
+        List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
         int done = 0;
         int batch = Math.min(sequence.first(), LITTLE_AT_ONCE);
         while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
@@ -81,12 +81,10 @@ final class ShardTotals {
             Question.Totals question,
             GroupTotals out) {
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
-        if (!planned.isEmpty()
-                || several.size() > 1 && several.stream().anyMatch(shards::isElsewhere)) {
+        if (!planned.isEmpty() || several.size() > 1 && Each.any(several, shards::isElsewhere)) {
             askForLittle(several, question, totals);
         }
-        List<ShardSource> large =
-                several.stream().filter(shard -> !totals.containsKey(shard)).toList();
+        List<ShardSource> large = Each.filter(several, shard -> !totals.containsKey(shard));
         Prefetch prefetch = shards.prefetch(large, question);
         try (prefetch) {
             for (ShardSource shard : several) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
@@ -56,16 +57,14 @@ final class StoredSelect extends SelectRun {
         super(bound, context, release);
         this.bound = bound;
         this.shards = shards;
-        List<ColumnRef> fields = bound.columns().stream().filter(ColumnRef::field).toList();
-        List<ColumnReader.Wanted> wanted = fields.stream().map(ColumnReader.Wanted::of).toList();
-        List<String> tags =
-                bound.columns().stream().filter(ColumnRef::tag).map(ColumnRef::name).toList();
+        List<ColumnRef> fields = Each.filter(bound.columns(), ColumnRef::field);
+        List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
+        List<String> tags = Each.map(Each.filter(bound.columns(), ColumnRef::tag), ColumnRef::name);
         this.rowsMax = RawRows.lookedAt(bound.select());
         List<MeasurementRead> shown =
-                reads.stream()
-                        .map(read -> read.showing(wanted, tags))
-                        .filter(MeasurementRead::givesRows)
-                        .toList();
+                Each.filter(
+                        Each.map(reads, read -> read.showing(wanted, tags)),
+                        MeasurementRead::givesRows);
         boolean oneLimitedGroup =
                 rowsMax < Long.MAX_VALUE
                         && shown.size() == 1
@@ -166,8 +165,8 @@ final class StoredSelect extends SelectRun {
                     bound.calls().isEmpty()
                             && !(fill instanceof Fill.Previous)
                             && !(fill instanceof Fill.Number)
-                            && bound.columns().stream().noneMatch(ColumnRef::asStored)
-                            && bound.outputs().stream().allMatch(RowExpr.Place.class::isInstance);
+                            && Each.none(bound.columns(), ColumnRef::asStored)
+                            && Each.all(bound.outputs(), RowExpr.Place.class::isInstance);
             if (!plain) {
                 return null;
             }
@@ -176,10 +175,7 @@ final class StoredSelect extends SelectRun {
             for (int i = 0; i < read.length; i++) {
                 read[i] = bound.columns().get(i).field() ? fields++ : -1;
             }
-            int[] shown =
-                    bound.outputs().stream()
-                            .mapToInt(each -> ((RowExpr.Place) each).at())
-                            .toArray();
+            int[] shown = Each.toInts(bound.outputs(), each -> ((RowExpr.Place) each).at());
             String[] tags = new String[shown.length];
             int[] places = new int[shown.length];
             FieldType[] types = new FieldType[shown.length];

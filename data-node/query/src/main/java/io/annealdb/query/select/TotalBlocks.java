@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesBlock;
@@ -61,9 +62,8 @@ final class TotalBlocks implements Iterator<SeriesBlock> {
         boolean plain =
                 bound.calls().equals(what.calls())
                         && bound.columns().isEmpty()
-                        && what.calls().stream()
-                                .noneMatch(call -> call.resultType() == FieldType.STRING)
-                        && bound.outputs().stream().allMatch(RowExpr.Place.class::isInstance);
+                        && Each.none(what.calls(), call -> call.resultType() == FieldType.STRING)
+                        && Each.all(bound.outputs(), RowExpr.Place.class::isInstance);
         boolean filled = select.fill() instanceof Fill.Null;
         boolean known =
                 !showsEmpty(select)
@@ -82,8 +82,7 @@ final class TotalBlocks implements Iterator<SeriesBlock> {
     }
 
     private static StoredColumns columns(BoundSelect bound) {
-        int[] places =
-                bound.outputs().stream().mapToInt(each -> ((RowExpr.Place) each).at()).toArray();
+        int[] places = Each.toInts(bound.outputs(), each -> ((RowExpr.Place) each).at());
         FieldType[] types = new FieldType[places.length];
         for (int i = 0; i < places.length; i++) {
             types[i] = bound.calls().get(places[i]).resultType();

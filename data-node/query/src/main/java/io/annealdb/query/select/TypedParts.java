@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.plan.BoundSelect;
@@ -73,7 +74,7 @@ record TypedParts(
     }
 
     private List<MeasurementRead> reads(List<FoundMeasurement> some, Map<String, FieldType> types) {
-        return some.stream().map(each -> new MeasurementRead(each, types, select, budget)).toList();
+        return Each.map(some, each -> new MeasurementRead(each, types, select, budget));
     }
 
     /** The fields whose values may be shown each in its own type. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.show;
 
+import io.annealdb.points.Each;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +15,7 @@ final class Rows {
 
     /** One row a value. */
     static List<Object[]> of(Collection<?> values) {
-        return values.stream().map(value -> new Object[] {value}).toList();
+        return Each.map(values, value -> new Object[] {value});
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.annealdb.data.http;
 
+import io.annealdb.points.Each;
 import io.annealdb.query.ast.ServerStatement;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Statement;
@@ -132,7 +133,7 @@ final class QueryLine {
      * @throws Refusal if too many wait already
      */
     Turn await(List<? extends Statement> statements) {
-        if (statements.stream().allMatch(QueryLine::isAboutQueries)) {
+        if (Each.all(statements, QueryLine::isAboutQueries)) {
             return () -> {};
         }
         if (come.incrementAndGet() > most) {

@@ -111,7 +111,10 @@ final class Router extends Handler.Abstract {
     }
 
     private void dispatch(Exchange exchange) throws IOException {
-        Route route = routes.get(REPAIR.matcher(exchange.path()).replaceFirst(ANY));
+        Route route = routes.get(exchange.path());
+        if (route == null) {
+            route = routes.get(REPAIR.matcher(exchange.path()).replaceFirst(ANY));
+        }
         if (route == null) {
             exchange.setHeader("X-Content-Type-Options", "nosniff");
             exchange.reply(404, TEXT, "404 page not found\n");

@@ -152,7 +152,11 @@ final class StatementRun {
             }
             format.finish();
         } finally {
-            begun.stream().filter(one -> one.answer != null).forEach(one -> one.answer.close());
+            for (Begun one : begun) {
+                if (one.answer != null) {
+                    one.answer.close();
+                }
+            }
         }
     }
 

@@ -200,7 +200,11 @@ final class WriteEndpoint implements Endpoint {
     /** Names what was not stored, if anything; the rest was. */
     private static void refusePartial(WriteOutcome.Written written, ParsedLines lines) {
         List<String> reasons = new ArrayList<>();
-        lines.refused().stream().findFirst().or(written::whyDropped).ifPresent(reasons::add);
+        if (lines.refused().isEmpty()) {
+            written.whyDropped().ifPresent(reasons::add);
+        } else {
+            reasons.add(lines.refused().get(0));
+        }
         reasons.addAll(lines.errors());
         if (!reasons.isEmpty()) {
             throw new Refusal(

@@ -10,6 +10,7 @@ import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
@@ -102,8 +103,8 @@ final class LaterOwners {
     }
 
     private List<NodeId> unknownTo(long epoch, Optional<ShardInfo> shard) {
-        return shard.map(info -> info.ownersSince(epoch)).orElse(List.of()).stream()
-                .filter(owner -> !owner.equals(self))
-                .toList();
+        return Each.filter(
+                shard.map(info -> info.ownersSince(epoch)).orElse(List.of()),
+                owner -> !owner.equals(self));
     }
 }

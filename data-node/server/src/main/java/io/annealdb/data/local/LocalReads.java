@@ -10,6 +10,7 @@ import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.meta.client.MetaUnavailableException;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
@@ -93,14 +94,14 @@ public final class LocalReads implements ShardReads {
     @Override
     public <A> Optional<Union<A>> askMerged(
             List<ShardId> ids, Question.Names<A> question, Runnable progress) {
-        List<ShardId> whole = ids.stream().filter(this::isWhole).toList();
+        List<ShardId> whole = Each.filter(ids, this::isWhole);
         if (whole.size() < 2) {
             return Optional.empty();
         }
         try {
             A answer = question.answer(shards.names(whole, progress));
             // Opening a shard may have shown that it is not whole.
-            return whole.stream().allMatch(this::isWhole)
+            return Each.all(whole, this::isWhole)
                     ? Optional.of(new Union<>(whole, answer))
                     : Optional.empty();
         } catch (IOException | UncheckedIOException | DamagedException e) {

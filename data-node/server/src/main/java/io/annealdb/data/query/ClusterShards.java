@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.Peers;
@@ -9,6 +10,7 @@ import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardContent;
@@ -32,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The shards of the cluster as queries see them. Any thread may use it. */
 final class ClusterShards {
@@ -106,8 +107,7 @@ final class ClusterShards {
         @Override
         public <A> void ask(
                 List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
-            List<FailoverShardSource> left =
-                    shards.stream().map(FailoverShardSource.class::cast).toList();
+            List<FailoverShardSource> left = Each.map(shards, FailoverShardSource.class::cast);
             Object taking = new Object();
             BiConsumer<ShardSource, A> oneByOne =
                     (shard, answer) -> {
@@ -178,10 +178,9 @@ final class ClusterShards {
             Set<ShardId> answered = new HashSet<>();
             if (question instanceof Question.Merged<A> merged && shards.size() > 1) {
                 List<ShardId> ids =
-                        shards.stream()
-                                .filter(shard -> self.equals(shard.wholeOwner()))
-                                .map(FailoverShardSource::id)
-                                .toList();
+                        Each.map(
+                                Each.filter(shards, shard -> self.equals(shard.wholeOwner())),
+                                FailoverShardSource::id);
                 own.askMerged(ids, merged.names().ofShards(shards.size()), readings.query()::check)
                         .ifPresent(
                                 union -> {
@@ -215,6 +214,10 @@ final class ClusterShards {
                     byOwner.computeIfAbsent(owner, first -> new ArrayList<>()).add(shard);
                 }
             }
+            if (byOwner.isEmpty()) {
+                askHere(here, question, each);
+                return List.of();
+            }
             List<PeersShards<A>> sent = new ArrayList<>();
             List<Callable<PeersShards<A>>> there = new ArrayList<>();
             try {
@@ -235,9 +238,11 @@ final class ClusterShards {
                 }
                 askHere(here, question, each);
                 sent.forEach(ofPeer -> ofPeer.receive(readings));
-                return Stream.concat(sent.stream(), asked.finish().stream())
-                        .flatMap(ofPeer -> ofPeer.refused().stream())
-                        .toList();
+                List<FailoverShardSource> refused = new ArrayList<>();
+                for (PeersShards<A> ofPeer : Iterables.concat(sent, asked.finish())) {
+                    refused.addAll(ofPeer.refused());
+                }
+                return refused;
             } finally {
                 sent.forEach(PeersShards::close);
             }
@@ -286,7 +291,7 @@ final class ClusterShards {
      * another node: what was acknowledged there is to be seen here.
      */
     private DatabaseInfo withFirstGroups(DatabaseInfo known) {
-        if (known.policies().stream().anyMatch(policy -> !policy.groups().isEmpty())) {
+        if (Each.any(known.policies(), policy -> !policy.groups().isEmpty())) {
             return known;
         }
         try {

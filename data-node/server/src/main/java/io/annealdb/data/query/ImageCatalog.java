@@ -9,6 +9,7 @@ import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.account.UserInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
+import io.annealdb.points.Each;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryException;
 import java.util.ArrayList;
@@ -56,16 +57,15 @@ final class ImageCatalog implements MetadataCatalog {
     @Override
     public List<Policy> policies(String name) {
         DatabaseInfo database = database(name);
-        return database.policies().stream()
-                .map(
-                        policy ->
-                                new Policy(
-                                        policy.name(),
-                                        policy.duration(),
-                                        policy.groupDuration(),
-                                        policy.replication(),
-                                        policy.name().equals(database.defaultPolicy())))
-                .toList();
+        return Each.map(
+                database.policies(),
+                policy ->
+                        new Policy(
+                                policy.name(),
+                                policy.duration(),
+                                policy.groupDuration(),
+                                policy.replication(),
+                                policy.name().equals(database.defaultPolicy())));
     }
 
     @Override

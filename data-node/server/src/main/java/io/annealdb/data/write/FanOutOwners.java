@@ -4,6 +4,7 @@ import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.write.OwnerProgress.At;
 import io.annealdb.image.Owner;
 import io.annealdb.image.ShardInfo;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class FanOutOwners {
         this.rows.set(0, rowCount);
         this.order = Comparator.comparing(owner -> isSelf.test(owner.node));
         this.shard = shard;
-        this.all = shard.owners().stream().map(this::progress).sorted(order).toList();
+        this.all = Each.sorted(Each.map(shard.owners(), this::progress), order);
     }
 
     private OwnerProgress progress(Owner owner) {
@@ -65,17 +66,16 @@ final class FanOutOwners {
 
     /** How many acknowledgements the level needs; those that are being filled give none. */
     int needed() {
-        return level.needed((int) all.stream().filter(OwnerProgress::counts).count());
+        return level.needed(Each.count(all, OwnerProgress::counts));
     }
 
     int acknowledgements() {
-        return (int) all.stream().filter(owner -> owner.counts() && isComplete(owner)).count();
+        return Each.count(all, owner -> owner.counts() && isComplete(owner));
     }
 
     /** Whether as many as the level needs are among those that can be reached. */
     boolean suffice(Predicate<NodeId> reachable) {
-        return all.stream().filter(owner -> owner.counts() && reachable.test(owner.node)).count()
-                >= needed();
+        return Each.count(all, owner -> owner.counts() && reachable.test(owner.node)) >= needed();
     }
 
     /** Whether it has every row that is not dropped. */
@@ -149,11 +149,11 @@ final class FanOutOwners {
     }
 
     boolean settled() {
-        return all.stream().allMatch(OwnerProgress::settled);
+        return Each.all(all, OwnerProgress::settled);
     }
 
     boolean over() {
-        return all.stream().allMatch(OwnerProgress::over);
+        return Each.all(all, OwnerProgress::over);
     }
 
     private boolean inDoubt() {
@@ -162,7 +162,7 @@ final class FanOutOwners {
 
     /** Whether one has said that it owns the shard no more, or that others have come. */
     boolean outdated() {
-        return othersHaveCome() || all.stream().anyMatch(owner -> owner.at() == At.FORMER);
+        return othersHaveCome() || Each.any(all, owner -> owner.at() == At.FORMER);
     }
 
     /** Whether there are owners that are not among these. */

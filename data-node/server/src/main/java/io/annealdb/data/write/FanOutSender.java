@@ -123,10 +123,13 @@ final class FanOutSender {
         int number = attempt;
         boolean needsTheAway = level != Consistency.ANY && !owners.suffice(means.link()::live);
         events.then(
-                () ->
-                        receivers.stream()
-                                .filter(owner -> events.locked(() -> setOut(number, owner)))
-                                .forEach(owner -> send(owner, sent, number, needsTheAway)));
+                () -> {
+                    for (OwnerProgress owner : receivers) {
+                        if (events.locked(() -> setOut(number, owner))) {
+                            send(owner, sent, number, needsTheAway);
+                        }
+                    }
+                });
     }
 
     private boolean setOut(int number, OwnerProgress owner) {

@@ -5,6 +5,7 @@ import io.annealdb.data.write.DurableMisses.Miss;
 import io.annealdb.data.write.DurableMisses.Noted;
 import io.annealdb.data.write.OwnerProgress.At;
 import io.annealdb.image.ShardInfo;
+import io.annealdb.points.Each;
 import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.time.Scheduler;
@@ -145,7 +146,7 @@ final class ShardFanOut {
         if (phase == Phase.UNDECIDED && !reached()) {
             lookForOwners();
         }
-        boolean waiting = looking || owners.all().stream().anyMatch(this::isAwaited);
+        boolean waiting = looking || Each.any(owners.all(), this::isAwaited);
         if (!waiting) {
             cancelTimers();
             owners.dropWhatNobodyTook();
@@ -168,7 +169,7 @@ final class ShardFanOut {
 
     /** Whether only this node's own copy is awaited, and not for long yet. */
     private boolean awaitsOwn() {
-        boolean waits = owners.all().stream().anyMatch(sender::isUnderWayHere);
+        boolean waits = Each.any(owners.all(), sender::isUnderWayHere);
         if (waits && patience.isEmpty()) {
             patience = Optional.of(events.later(OWN_PATIENCE, this::goOnWithoutOwn));
         }
@@ -232,12 +233,11 @@ final class ShardFanOut {
         boolean reached = reached();
         boolean hintsAcknowledge =
                 level == Consistency.ANY
-                        && owners.all().stream().noneMatch(o -> o.counts() && o.at() == At.STORED);
+                        && Each.none(owners.all(), o -> o.counts() && o.at() == At.STORED);
         List<Miss> owed =
-                owners.all().stream()
-                        .filter(owners::mayLack)
-                        .map(owner -> new Miss(owner, sender.part(owner.refused())))
-                        .toList();
+                Each.map(
+                        Each.filter(owners.all(), owners::mayLack),
+                        owner -> new Miss(owner, sender.part(owner.refused())));
         List<Miss> missed = takeMisses();
         if (missed.isEmpty() && owed.isEmpty()) {
             answer(missed, true, reached);

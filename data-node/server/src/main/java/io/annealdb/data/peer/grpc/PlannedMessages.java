@@ -2,6 +2,7 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
@@ -63,7 +64,7 @@ final class PlannedMessages {
         ShardTotals.Builder out = ShardTotals.newBuilder().setMore(answer.totals().isEmpty());
         if (answer.totals().isPresent()) {
             List<ByteString> parts = parts(answer.totals().get());
-            boolean few = parts.stream().mapToLong(ByteString::size).sum() <= BYTES_MAX;
+            boolean few = Each.sum(parts, ByteString::size) <= BYTES_MAX;
             out.setMore(!few).addAllTotals(few ? parts : List.of());
         }
         return out;

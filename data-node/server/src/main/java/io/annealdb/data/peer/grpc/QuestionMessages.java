@@ -3,6 +3,7 @@ package io.annealdb.data.peer.grpc;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Page;
 import io.annealdb.points.ScanCost;
@@ -446,8 +447,7 @@ final class QuestionMessages {
                         out.add(
                                 FieldTypes.newBuilder()
                                         .setName(name)
-                                        .addAllTypeCodes(
-                                                types.stream().map(FieldType::code).toList())
+                                        .addAllTypeCodes(Each.map(types, FieldType::code))
                                         .build()));
         return out;
     }

@@ -2,6 +2,7 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
@@ -58,7 +59,7 @@ final class ReadMessages {
                 .setAscending(scan.ascending())
                 .setAsItIs(asItIs)
                 .setRowsMax(limit(scan.rowsMax()))
-                .addAllRanges(scan.ranges().stream().map(ReadMessages::encode).toList())
+                .addAllRanges(Each.map(scan.ranges(), ReadMessages::encode))
                 .build();
     }
 
@@ -100,7 +101,7 @@ final class ReadMessages {
                 request.getMaxTime(),
                 request.getAscending(),
                 rowsMax(request.getRowsMax()),
-                request.getRangesList().stream().map(ReadMessages::decode).toList(),
+                Each.map(request.getRangesList(), ReadMessages::decode),
                 request.hasRanking()
                         ? Optional.of(request.getRanking().getTagsList())
                         : Optional.empty(),

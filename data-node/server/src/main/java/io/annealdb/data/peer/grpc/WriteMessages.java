@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
+import io.annealdb.points.Each;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.MalformedException;
@@ -123,8 +124,8 @@ final class WriteMessages {
     }
 
     private static List<RefusedRow> refused(WriteReply reply) {
-        return reply.getRefusedList().stream()
-                .map(refused -> new RefusedRow(refused.getRow(), refused.getReason()))
-                .toList();
+        return Each.map(
+                reply.getRefusedList(),
+                refused -> new RefusedRow(refused.getRow(), refused.getReason()));
     }
 }

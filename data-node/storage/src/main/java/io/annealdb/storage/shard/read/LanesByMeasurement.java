@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import java.util.Map;
 
@@ -22,6 +23,6 @@ final class LanesByMeasurement {
 
     /** Whether the rows that all of them give are always copies. */
     boolean copy() {
-        return lanes.values().stream().allMatch(ScanLanes::copy);
+        return Each.all(lanes.values(), ScanLanes::copy);
     }
 }

@@ -1,11 +1,11 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.state.ShardFile;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -38,11 +38,12 @@ final class SeriesOrder {
         if (series.length < 2) {
             return series;
         }
-        BlockFile widest =
-                files.stream()
-                        .map(ShardFile::file)
-                        .max(Comparator.comparingInt(BlockFile::seriesCount))
-                        .orElse(null);
+        BlockFile widest = null;
+        for (ShardFile each : files) {
+            if (widest == null || each.file().seriesCount() > widest.seriesCount()) {
+                widest = each.file();
+            }
+        }
         if (widest == null || series.length < widest.seriesCount() / SHARE_MIN) {
             return sorted(series);
         }
@@ -65,7 +66,7 @@ final class SeriesOrder {
         Candidate[] sorted = new Candidate[series.length];
         Arrays.setAll(sorted, i -> new Candidate(keys.apply(series[i]), series[i]));
         KeySort.sort(sorted, each -> each.key().bytes());
-        return Arrays.stream(sorted).mapToInt(Candidate::id).toArray();
+        return Each.toInts(Arrays.asList(sorted), Candidate::id);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.SeriesFinder;
-import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -22,7 +21,10 @@ final class SeriesPlaces {
     private int current = -1;
 
     SeriesPlaces(Snapshot snapshot) {
-        this.files = snapshot.files().stream().map(ShardFile::file).toArray(BlockFile[]::new);
+        this.files = new BlockFile[snapshot.files().size()];
+        for (int file = 0; file < files.length; file++) {
+            files[file] = snapshot.files().get(file).file();
+        }
         this.places = new int[files.length];
     }
 

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.ShardView;
@@ -57,12 +58,12 @@ public final class SeriesReader {
     SeriesReader(Snapshot snapshot, boolean counted, ColumnArrays arrays, SeriesPlaces places) {
         this.snapshot = snapshot;
         this.arrays = arrays;
-        this.caches = snapshot.caches().stream().filter(part -> part.mark() > 0).toList();
+        this.caches = Each.filter(snapshot.caches(), part -> part.mark() > 0);
         this.places = places;
-        this.files =
-                snapshot.files().stream()
-                        .map(file -> new BlockReader(file.file(), counted, arrays))
-                        .toArray(BlockReader[]::new);
+        this.files = new BlockReader[snapshot.files().size()];
+        for (int file = 0; file < files.length; file++) {
+            files[file] = new BlockReader(snapshot.files().get(file).file(), counted, arrays);
+        }
     }
 
     /** What to read of a series. */

@@ -1,0 +1,116 @@
+package io.annealdb.points;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+
+/**
+ * What streams do, as plain loops, for code that runs once a request or once a shard of it. Such
+ * code sees few elements and is seldom compiled well, so a pipeline's own objects and calls would
+ * be most of its cost.
+ */
+public final class Each {
+    private Each() {}
+
+    /** An immutable list; no result may be null. */
+    public static <T, R> List<R> map(Collection<T> all, Function<? super T, ? extends R> mapper) {
+        List<R> mapped = new ArrayList<>(all.size());
+        for (T element : all) {
+            mapped.add(mapper.apply(element));
+        }
+        return immutable(mapped);
+    }
+
+    /** An immutable list; no element may be null. */
+    public static <T> List<T> filter(Collection<T> all, Predicate<? super T> test) {
+        List<T> kept = new ArrayList<>();
+        for (T element : all) {
+            if (test.test(element)) {
+                kept.add(element);
+            }
+        }
+        return immutable(kept);
+    }
+
+    private static <T> List<T> immutable(List<T> list) {
+        return list.size() == 1 ? List.of(list.get(0)) : List.copyOf(list);
+    }
+
+    /** An immutable list; equal elements stay in their order. */
+    public static <T> List<T> sorted(Collection<T> all, Comparator<? super T> order) {
+        if (all.size() < 2) {
+            return List.copyOf(all);
+        }
+        List<T> sorted = new ArrayList<>(all);
+        sorted.sort(order);
+        return List.copyOf(sorted);
+    }
+
+    /** The first element that passes a test. */
+    public static <T> Optional<T> first(Collection<T> all, Predicate<? super T> test) {
+        for (T element : all) {
+            if (test.test(element)) {
+                return Optional.of(element);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** False if there is no element. */
+    public static <T> boolean any(Collection<T> all, Predicate<? super T> test) {
+        return anyIs(true, all, test);
+    }
+
+    /** True if there is no element. */
+    public static <T> boolean all(Collection<T> all, Predicate<? super T> test) {
+        return !anyIs(false, all, test);
+    }
+
+    /** True if there is no element. */
+    public static <T> boolean none(Collection<T> all, Predicate<? super T> test) {
+        return !anyIs(true, all, test);
+    }
+
+    private static <T> boolean anyIs(boolean result, Collection<T> all, Predicate<? super T> test) {
+        for (T element : all) {
+            if (test.test(element) == result) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How many elements pass a test. */
+    public static <T> int count(Collection<T> all, Predicate<? super T> test) {
+        int count = 0;
+        for (T element : all) {
+            count += test.test(element) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** The sum of a number of each element. */
+    public static <T> long sum(Collection<T> all, ToLongFunction<? super T> number) {
+        long sum = 0;
+        for (T element : all) {
+            sum += number.applyAsLong(element);
+        }
+        return sum;
+    }
+
+    /** A number of each element, in their order. */
+    public static <T> int[] toInts(Collection<T> all, ToIntFunction<? super T> number) {
+        int[] numbers = new int[all.size()];
+        int index = 0;
+        for (T element : all) {
+            numbers[index++] = number.applyAsInt(element);
+        }
+        return numbers;
+    }
+}

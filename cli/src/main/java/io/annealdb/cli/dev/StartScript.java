@@ -35,7 +35,8 @@ final class StartScript {
                     "-XX:Tier4",
                     "-XX:MaxInlineLevel=",
                     "-XX:FreqInlineSize=",
-                    "-XX:InlineSmallCode=");
+                    "-XX:InlineSmallCode=",
+                    "-XX:+UseTransparentHugePages");
 
     private StartScript() {}
 

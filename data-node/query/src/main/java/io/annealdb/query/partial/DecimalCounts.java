@@ -38,21 +38,22 @@ final class DecimalCounts {
     }
 
     /** Counts keys, if all of them are such numbers and that takes no more room. */
-    static Optional<DecimalCounts> of(boolean floats, long[] keys, int length) {
+    static Optional<DecimalCounts> of(boolean floats, KeyList keys) {
         for (int decimals = 0; decimals < (floats ? SCALES.length : 1); decimals++) {
             DecimalCounts counted = new DecimalCounts(floats, SCALES[decimals]);
-            if (counted.begin(keys, length)) {
+            if (counted.begin(keys)) {
                 return Optional.of(counted);
             }
         }
         return Optional.empty();
     }
 
-    private boolean begin(long[] keys, int length) {
+    private boolean begin(KeyList keys) {
+        int length = keys.size();
         long min = UNITS_MAX;
         long max = -UNITS_MAX;
         for (int at = 0; at < length; at++) {
-            long units = units(Values.ordered(floats, keys[at]));
+            long units = units(Values.ordered(floats, keys.get(at)));
             min = Math.min(min, units);
             max = Math.max(max, units);
             if (units == NONE || max - min >= widthMax(length)) {
@@ -62,7 +63,7 @@ final class DecimalCounts {
         least = min;
         counts = new int[(int) (max - min + 1)];
         for (int at = 0; at < length; at++) {
-            add(keys[at], 1);
+            add(keys.get(at), 1);
         }
         return true;
     }

@@ -6,7 +6,6 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -37,12 +36,12 @@ final class KeyBag implements RankSearch.Source {
      * Longs on disk.
      *
      * @param counted whether they are pairs of a key and its count
+     * @param least of the keys, as the next
      */
-    private record Segment(long at, int length, boolean counted) {}
+    private record Segment(long at, int length, boolean counted, long least, long greatest) {}
 
     private final boolean floats;
-    private long[] listed = NONE;
-    private int listedCount;
+    private KeyList listed = new KeyList();
     private int nextTrial = FIRST_TRIAL;
     private DecimalCounts decimals; // null until counting pays, as the next
     private KeyCounts counted;
@@ -62,25 +61,32 @@ final class KeyBag implements RankSearch.Source {
      * @param place in the order of keys, from 0
      */
     long keyAt(long place) {
-        return RankSearch.keyAt(this, count, place, SELECTED_MAX);
+        return new RankSearch(this, count, place, SELECTED_MAX).key();
+    }
+
+    /** The key before a place, and the one at it. */
+    long[] keysUpTo(long place) {
+        RankSearch search = new RankSearch(this, count, place, SELECTED_MAX);
+        return new long[] {search.keyBefore().orElseGet(() -> keyAt(place - 1)), search.key()};
     }
 
     /** Of what is in memory. */
     long heapBytes() {
-        return (long) Long.BYTES * listed.length
+        return listed.heapBytes()
                 + (decimals == null ? 0 : decimals.heapBytes())
                 + (counted == null ? 0 : counted.heapBytes());
     }
 
     /** Takes in the values of some rows, as a column has them. */
     void add(long[] bits, int from, int to) {
-        if (decimals == null && counted == null) {
-            reserve(
-                    listedCount < nextTrial
-                            ? Math.min(to - from, nextTrial - listedCount)
-                            : to - from);
-        }
         int row = from;
+        while (row < to && onlyLists()) {
+            int end = row + Math.min(to - row, Math.max(1, nextTrial - listed.size()));
+            listed.add(floats, bits, row, end);
+            count += end - row;
+            row = end;
+            tryCountingIfDue();
+        }
         while (row < to) {
             int next = decimals == null ? row : decimals.add(bits, row, to);
             count += next - row;
@@ -91,6 +97,10 @@ final class KeyBag implements RankSearch.Source {
         }
     }
 
+    private boolean onlyLists() {
+        return decimals == null && counted == null;
+    }
+
     private void add(long key) {
         count++;
         keep(key);
@@ -99,7 +109,8 @@ final class KeyBag implements RankSearch.Source {
     private void keep(long key) {
         if ((decimals == null || !decimals.add(key, 1))
                 && (counted == null || !counted.add(key, 1, countedMax()))) {
-            list(key);
+            listed.add(key);
+            tryCountingIfDue();
         }
     }
 
@@ -107,26 +118,15 @@ final class KeyBag implements RankSearch.Source {
         return Math.min(count, LAST_TRIAL) / COUNTED_COST;
     }
 
-    private void reserve(int more) {
-        if (more > listed.length - listedCount) {
-            listed = Arrays.copyOf(listed, listedCount + Math.max(more, 1 + listedCount / 2));
+    private void tryCountingIfDue() {
+        if (listed.size() < nextTrial) {
+            return;
         }
-    }
-
-    private void list(long key) {
-        reserve(1);
-        listed[listedCount++] = key;
-        if (listedCount == nextTrial) {
-            tryCounting();
-        }
-    }
-
-    private void tryCounting() {
         if (countsAsDecimals() || countsInTable()) {
-            listed = NONE;
-            listedCount = 0;
+            listed = new KeyList();
         } else {
-            nextTrial = nextTrial < LAST_TRIAL ? COUNTED_COST * nextTrial : -1;
+            nextTrial =
+                    listed.size() < LAST_TRIAL ? COUNTED_COST * listed.size() : Integer.MAX_VALUE;
         }
     }
 
@@ -134,18 +134,20 @@ final class KeyBag implements RankSearch.Source {
         if (decimals != null) {
             return false;
         }
-        decimals = DecimalCounts.of(floats, listed, listedCount).orElse(null);
+        decimals = DecimalCounts.of(floats, listed).orElse(null);
         return decimals != null;
     }
 
     private boolean countsInTable() {
-        KeyCounts trial = new KeyCounts();
-        int taken = 0;
-        while (taken < listedCount && trial.add(listed[taken], 1, listedCount / COUNTED_COST)) {
-            taken++;
-        }
-        if (taken < listedCount) {
+        if (!listed.mayRepeat()) {
             return false;
+        }
+        KeyCounts trial = new KeyCounts();
+        int size = listed.size();
+        for (int index = 0; index < size; index++) {
+            if (!trial.add(listed.get(index), 1, Math.min(size, LAST_TRIAL) / COUNTED_COST)) {
+                return false;
+            }
         }
         if (counted == null) {
             counted = trial;
@@ -200,10 +202,15 @@ final class KeyBag implements RankSearch.Source {
 
     /** Takes in those of the same statement. */
     void addAll(KeyBag others) {
-        count += others.count - others.listedCount;
+        count += others.count;
         addCounted(others.pairs());
-        for (int at = 0; at < others.listedCount; at++) {
-            add(others.listed[at]);
+        if (onlyLists()) {
+            listed.addAll(others.listed);
+            tryCountingIfDue();
+        } else {
+            for (int index = 0; index < others.listed.size(); index++) {
+                keep(others.listed.get(index));
+            }
         }
         others.segments.forEach(segment -> addSegment(segment, others.spill));
     }
@@ -216,24 +223,41 @@ final class KeyBag implements RankSearch.Source {
 
     /** Writes what is in memory to disk. */
     void spillTo(Spill where) {
-        if (listedCount > 0) {
-            addSegment(new Segment(where.append(listed, listedCount), listedCount, false), where);
-        }
+        listed.forEachChunk((keys, length) -> spill(keys, length, false, where));
         long[] pairs = pairs();
         if (pairs.length > 0) {
-            addSegment(new Segment(where.append(pairs, pairs.length), pairs.length, true), where);
+            spill(pairs, pairs.length, true, where);
         }
-        listed = NONE;
-        listedCount = 0;
+        listed = new KeyList();
         decimals = null;
         counted = null;
     }
 
-    @Override
-    public void forEach(RankSearch.Sink sink) {
-        sink.listed(listed, listedCount);
+    private void spill(long[] longs, int length, boolean pairs, Spill where) {
+        long least = Long.MAX_VALUE;
+        long greatest = Long.MIN_VALUE;
+        for (int index = 0; index < length; index += pairs ? 2 : 1) {
+            least = Math.min(least, longs[index]);
+            greatest = Math.max(greatest, longs[index]);
+        }
+        addSegment(new Segment(where.append(longs, length), length, pairs, least, greatest), where);
+    }
+
+    private void forEachInMemory(RankSearch.Sink sink) {
+        listed.forEachChunk(sink::listed);
         long[] pairs = pairs();
         sink.counted(pairs, pairs.length);
+    }
+
+    @Override
+    public void forBounds(RankSearch.Sink sink) {
+        forEachInMemory(sink);
+        segments.forEach(segment -> sink.listed(new long[] {segment.least, segment.greatest}, 2));
+    }
+
+    @Override
+    public void forEach(RankSearch.Sink sink) {
+        forEachInMemory(sink);
         long[] piece = segments.isEmpty() ? NONE : new long[PIECE];
         for (Segment segment : segments) {
             for (int from = 0; from < segment.length; from += PIECE) {
@@ -256,10 +280,12 @@ final class KeyBag implements RankSearch.Source {
             out.writeUnsigned(segment.at);
             out.writeUnsigned(segment.length);
             out.writeByte(segment.counted ? 1 : 0);
+            out.writeLong(segment.least);
+            out.writeLong(segment.greatest);
         }
-        out.writeUnsigned(listedCount);
-        for (int at = 0; at < listedCount; at++) {
-            out.writeLong(listed[at]);
+        out.writeUnsigned(listed.size());
+        for (int index = 0; index < listed.size(); index++) {
+            out.writeLong(listed.get(index));
         }
         long[] pairs = pairs();
         out.writeUnsigned(pairs.length / 2);
@@ -281,12 +307,13 @@ final class KeyBag implements RankSearch.Source {
                 left--) {
             long at = in.readUnsigned();
             int length = in.readCount(Integer.MAX_VALUE, "values");
-            bag.addSegment(new Segment(at, length, in.readByte() == 1), from);
+            boolean counted = in.readByte() == 1;
+            bag.addSegment(new Segment(at, length, counted, in.readLong(), in.readLong()), from);
         }
-        bag.listedCount = in.readCount(in.remaining() / Long.BYTES, "values");
-        bag.listed = new long[bag.listedCount];
-        Arrays.setAll(bag.listed, at -> in.readLong());
-        long inMemory = bag.listedCount;
+        long inMemory = in.readCount(in.remaining() / Long.BYTES, "values");
+        for (int index = 0; index < inMemory; index++) {
+            bag.listed.add(in.readLong());
+        }
         int different = in.readCount(in.remaining() / Long.BYTES, "counted values");
         long[] pairs = new long[2 * different];
         for (int at = 0; at < pairs.length; at += 2) {

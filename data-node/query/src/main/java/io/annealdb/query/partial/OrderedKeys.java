@@ -28,7 +28,7 @@ final class OrderedKeys {
 
     /** The key at a place, from 0. */
     long at(long place) {
-        return RankSearch.keyAt(this::giveTo, count, place, atOnce);
+        return new RankSearch(this::giveTo, count, place, atOnce).key();
     }
 
     private void giveTo(RankSearch.Sink sink) {

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class QuantilePartial implements PartialAggregate {
     /** Of a bag without keys. */
-    private static final int BAG_BYTES = 64;
+    private static final int BAG_BYTES = 88;
 
     private final boolean median;
     private final boolean floats;
@@ -132,11 +132,12 @@ final class QuantilePartial implements PartialAggregate {
 
     private double median(KeyBag bag) {
         long middle = bag.count() / 2;
-        double above = number(bag.keyAt(middle));
         if (bag.count() % 2 == 1) {
-            return above;
+            return number(bag.keyAt(middle));
         }
-        double below = number(bag.keyAt(middle - 1));
+        long[] keys = bag.keysUpTo(middle);
+        double below = number(keys[0]);
+        double above = number(keys[1]);
         return below + (above - below) / 2;
     }
 

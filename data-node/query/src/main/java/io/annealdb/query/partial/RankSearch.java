@@ -1,6 +1,7 @@
 package io.annealdb.query.partial;
 
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /**
  * Finds a key by its place in the order, among any number of them and in little memory. Each pass
@@ -14,6 +15,11 @@ final class RankSearch {
     /** Gives all keys, in any order and as often as it is asked. */
     interface Source {
         void forEach(Sink sink);
+
+        /** Gives some keys, the least and the greatest among them. */
+        default void forBounds(Sink sink) {
+            forEach(sink);
+        }
     }
 
     /** Takes keys piece by piece; the arrays may be longer than what is in them. */
@@ -35,25 +41,41 @@ final class RankSearch {
 
     private long rank;
 
-    private RankSearch(Source source, long count, long place) {
-        this.source = source;
-        this.within = count;
-        this.rank = place;
-    }
+    /** Those keys, the ones before the place first; null if they are all equal. */
+    private long[] copied;
+
+    private final long key;
 
     /**
+     * Searches.
+     *
      * @param count of the source's keys
      * @param place from 0, below that
      * @param copiedMax so many keys may be copied
      */
-    static long keyAt(Source source, long count, long place, int copiedMax) {
-        return new RankSearch(source, count, place).find(copiedMax);
+    RankSearch(Source source, long count, long place, int copiedMax) {
+        this.source = source;
+        this.within = count;
+        this.rank = place;
+        this.key = find(copiedMax);
+    }
+
+    long key() {
+        return key;
+    }
+
+    /** The key one place earlier; empty if it takes a search of its own. */
+    OptionalLong keyBefore() {
+        if (rank == 0) {
+            return OptionalLong.empty();
+        }
+        return copied == null ? OptionalLong.of(key) : Arrays.stream(copied, 0, (int) rank).max();
     }
 
     private long find(int copiedMax) {
         if (within > copiedMax) {
             Bounds bounds = new Bounds();
-            source.forEach(bounds);
+            source.forBounds(bounds);
             least = bounds.min;
             greatest = bounds.max;
         }
@@ -65,7 +87,8 @@ final class RankSearch {
         }
         Copy copy = new Copy(least, greatest, (int) within);
         source.forEach(copy);
-        return Selection.select(copy.found, (int) rank);
+        copied = copy.found;
+        return Selection.select(copied, (int) rank);
     }
 
     private void narrow() {

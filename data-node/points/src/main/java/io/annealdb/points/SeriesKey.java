@@ -33,7 +33,7 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
     }
 
     public static SeriesKey of(String measurement, Map<String, String> tags) {
-        StringBuilder out = new StringBuilder();
+        StringBuilder out = new StringBuilder(measurement.length() + 24 * tags.size());
         escape(measurement, false, out);
         Map<String, String> sorted = new TreeMap<>(SeriesKey::compareBytes);
         sorted.putAll(tags);
@@ -191,6 +191,17 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
 
     /** By the bytes of UTF-8: strings themselves compare by UTF-16, which differs above U+FFFF. */
     private static int compareBytes(String one, String other) {
+        int common = Math.min(one.length(), other.length());
+        int at = 0;
+        while (at < common && one.charAt(at) == other.charAt(at)) {
+            at++;
+        }
+        if (at == common) {
+            return one.length() - other.length();
+        }
+        if (Math.max(one.charAt(at), other.charAt(at)) < Character.MIN_SURROGATE) {
+            return one.charAt(at) - other.charAt(at);
+        }
         return Arrays.compareUnsigned(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
@@ -200,6 +211,10 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
     }
 
     private static void escape(String word, boolean inTags, StringBuilder out) {
+        if (word.indexOf(',') < 0 && word.indexOf(' ') < 0 && word.indexOf('=') < 0) {
+            out.append(word);
+            return;
+        }
         for (int i = 0; i < word.length(); i++) {
             char c = word.charAt(i);
             if (escapable(c, inTags)) {

@@ -22,6 +22,9 @@ import java.util.function.ToIntFunction;
  */
 @FunctionalInterface
 interface RowCondition {
+    RowCondition ALWAYS = row -> true;
+    RowCondition NEVER = row -> false;
+
     boolean test(int row);
 
     /**
@@ -33,15 +36,20 @@ interface RowCondition {
             return of(paren.inner(), series, columns, place);
         }
         if (expr instanceof Expr.BooleanLiteral literal) {
-            return row -> literal.value();
+            return literal.value() ? ALWAYS : NEVER;
         }
         if (!(expr instanceof Expr.Binary binary)) {
             return row -> false;
         }
         if (binary.operator().logical()) {
+            boolean and = binary.operator() == Operator.AND;
+            RowCondition neutral = and ? ALWAYS : NEVER;
             RowCondition left = of(binary.left(), series, columns, place);
             RowCondition right = of(binary.right(), series, columns, place);
-            return binary.operator() == Operator.AND
+            if (left == neutral || right == neutral) {
+                return left == neutral ? right : left;
+            }
+            return and
                     ? row -> left.test(row) && right.test(row)
                     : row -> left.test(row) || right.test(row);
         }
@@ -62,9 +70,21 @@ interface RowCondition {
                     boolean same = !tag(a).isEmpty() && tag(a).equals(tag(b));
                     boolean holds =
                             operator == Operator.EQ ? same : operator == Operator.NEQ && !same;
-                    return row -> holds;
+                    return holds ? ALWAYS : NEVER;
                 }
             }
+            RowCondition compiled = of(left, operator, right);
+            boolean ofTag =
+                    left instanceof Expr.VarRef ref
+                            && place.applyAsInt(ref) < 0
+                            && (right instanceof Expr.StringLiteral || right instanceof Expr.Regex);
+            if (ofTag) {
+                return compiled.test(0) ? ALWAYS : NEVER; // the same for all rows
+            }
+            return compiled;
+        }
+
+        private RowCondition of(Expr left, Operator operator, Expr right) {
             if (right instanceof Expr.Regex regex) {
                 return matches(left, regex.compiled(), operator);
             }

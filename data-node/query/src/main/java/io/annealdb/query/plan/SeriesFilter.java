@@ -52,6 +52,26 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
                 : new SeriesFilter(new SeriesPredicate.Any(both), left.exact && right.exact);
     }
 
+    /**
+     * What is left of a condition for the rows of series that match its filter: the parts joined by
+     * AND that are not exact.
+     *
+     * @return null if nothing is left
+     */
+    public static Expr residual(Expr condition, Predicate<String> isField) {
+        if (condition != null
+                && unwrapped(condition) instanceof Expr.Binary both
+                && both.operator() == Operator.AND) {
+            Expr left = residual(both.left(), isField);
+            Expr right = residual(both.right(), isField);
+            if (left == null || right == null) {
+                return left == null ? right : left;
+            }
+            return new Expr.Binary(Operator.AND, left, right);
+        }
+        return of(condition, isField).exact ? null : condition;
+    }
+
     private static SeriesFilter comparison(Expr.Binary binary, Predicate<String> isField) {
         if (speaksOfFields(binary, isField)) {
             return ROWS;

@@ -10,6 +10,7 @@ import io.annealdb.query.OpenScan;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.RowFilter;
@@ -229,7 +230,9 @@ public final class MeasurementRead {
     private void want(List<ColumnReader.Wanted> columns) {
         List<ColumnReader.Wanted> all = new ArrayList<>(columns);
         if (!filter.exact()) {
-            rows = RowFilter.of(select.condition(), fieldsOfStatement, found.mixedFields(), ranges);
+            Expr residual =
+                    SeriesFilter.residual(select.condition(), fieldsOfStatement::containsKey);
+            rows = RowFilter.of(residual, fieldsOfStatement, found.mixedFields(), ranges);
             all.addAll(rows.columns());
         }
         wanted = List.copyOf(columns);

@@ -12,6 +12,7 @@ import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
+import io.annealdb.query.plan.BucketFinder;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.Times;
@@ -45,6 +46,7 @@ final class GroupStates {
 
     private final Aggregation what;
     private final Buckets buckets;
+    private final BucketFinder finder;
     private final List<PartialAggregate> states = new ArrayList<>();
     private final boolean picks; // several points a bucket
 
@@ -54,6 +56,7 @@ final class GroupStates {
     GroupStates(Aggregation what, PickedRow beside) {
         this.what = what;
         this.buckets = new Buckets(what.times().ascending());
+        this.finder = new BucketFinder(what.times().buckets());
         this.picks = Each.any(what.calls(), Aggregate::keepsTimes);
         for (Aggregate call : what.calls()) {
             states.add(
@@ -104,7 +107,7 @@ final class GroupStates {
         ReadTimes times = what.times();
         int from = 0;
         while (from < run.size()) {
-            long start = times.bucket(run.times()[from]);
+            long start = bucket(run.times()[from]);
             int to = times.interval() == 0 ? run.size() : endOfBucket(run.times(), from, start);
             int slot = buckets.slot(group, start);
             for (int call = 0; call < states.size(); call++) {
@@ -138,8 +141,8 @@ final class GroupStates {
      */
     boolean takes(int group, SeriesSummary run, ColumnReader reader) {
         ReadTimes times = what.times();
-        long start = times.bucket(run.minTime());
-        if (times.interval() > 0 && times.bucket(run.maxTime()) != start) {
+        long start = bucket(run.minTime());
+        if (times.interval() > 0 && bucket(run.maxTime()) != start) {
             return false;
         }
         int slot = buckets.slot(group, start);
@@ -243,8 +246,14 @@ final class GroupStates {
         }
     }
 
+    private long bucket(long time) {
+        return what.times().interval() == 0
+                ? what.times().bucket(time)
+                : finder.around(time).start(time);
+    }
+
     private int endOfBucket(long[] times, int from, long start) {
-        long end = what.times().buckets().end(times[from]);
+        long end = finder.around(times[from]).end(times[from]);
         int to = from + 1;
         while (to < times.length && times[to] >= start && times[to] < end) {
             to++;

@@ -16,6 +16,9 @@ public final class ColumnsCodec {
     private static final int ALL_PRESENT = 0;
     private static final int SOME_PRESENT = 1;
 
+    /** A shorter run is sent in less time than zstd takes to start on both sides. */
+    private static final int PACKED_BYTES_MIN = 4 << 10;
+
     private ColumnsCodec() {}
 
     /**
@@ -42,7 +45,7 @@ public final class ColumnsCodec {
         for (SeriesColumns.Column column : run.columns()) {
             writeColumn(out, column, size, previous);
         }
-        return Envelope.seal(out);
+        return Envelope.seal(out, PACKED_BYTES_MIN);
     }
 
     /**

@@ -30,12 +30,19 @@ final class Envelope {
     }
 
     static byte[] seal(ByteWriter plain) {
+        return seal(plain, ZSTD_BODY_BYTES_MIN);
+    }
+
+    /**
+     * @param packedMin a shorter body stays plain
+     */
+    static byte[] seal(ByteWriter plain, int packedMin) {
         int bodyBytes = plain.size() - HEADER_BYTES;
         if (bodyBytes > BODY_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "a batch of " + bodyBytes + " bytes, at most " + BODY_BYTES_MAX + " fit");
         }
-        if (bodyBytes < ZSTD_BODY_BYTES_MIN) {
+        if (bodyBytes < packedMin) {
             return plain.toBytes();
         }
         ByteWriter packed = new ByteWriter((int) Zstd.compressBound(bodyBytes) + 16);

@@ -23,6 +23,12 @@ final class ShortReads {
     private static final int TOTALS_BLOCKS_MAX = 128;
     private static final int TOTALS_CACHED_ROWS_MAX = 100_000;
 
+    /** Columns of blocks that a shard with more blocks may decode: as 128 blocks of ten fields. */
+    private static final int TOTALS_COLUMNS_MAX = 1_280;
+
+    /** The statistics of so many blocks cost as much as decoding one. */
+    private static final int STATISTICS_A_BLOCK = 8;
+
     private ShortReads() {}
 
     /** Empty if they are many. */
@@ -33,7 +39,7 @@ final class ShortReads {
         }
         if (scan.rowsMax() > LIMIT_MAX) {
             ScanCost cost = copy.cost(scan.series(), scan.minTime(), scan.maxTime());
-            if (!isWithin(cost, SCAN_BLOCKS_MAX, SCAN_CACHED_ROWS_MAX)) {
+            if (!isWithin(cost, SCAN_BLOCKS_MAX, SCAN_CACHED_ROWS_MAX) && !endsEarly(scan, cost)) {
                 return Optional.empty();
             }
             if (cost.series() == 0) {
@@ -54,6 +60,13 @@ final class ShortReads {
         return bytes <= SCAN_BYTES_MAX ? Optional.of(rows) : Optional.empty();
     }
 
+    /** Whether its limit leaves no more rows than an answer may have. */
+    private static boolean endsEarly(ShardContent.Scan scan, ScanCost cost) {
+        long limited = scan.ranking().isPresent() ? 1 : cost.series();
+        long rowBytes = Long.BYTES * (1L + scan.fields().size());
+        return scan.rowsMax() <= SCAN_BYTES_MAX / rowBytes / Math.max(1, limited);
+    }
+
     /** Empty if there is much to read. */
     static Optional<GroupTotals> totals(
             ShardContent copy, Question.Totals question, Allowance allowance, Holding holding) {
@@ -62,7 +75,8 @@ final class ShortReads {
         }
         Aggregation what = question.what();
         ScanCost cost = copy.cost(question.series(), what.firstTime(), what.lastTime());
-        if (!isWithin(cost, TOTALS_BLOCKS_MAX, TOTALS_CACHED_ROWS_MAX)) {
+        if (!isWithin(cost, TOTALS_BLOCKS_MAX, TOTALS_CACHED_ROWS_MAX)
+                && !decodesLittle(what, cost, allowance)) {
             return Optional.empty();
         }
         if (cost.series() == 0) {
@@ -76,6 +90,20 @@ final class ShortReads {
             allowance.take(question.heldMax());
             return Optional.empty();
         }
+    }
+
+    /**
+     * Many blocks are little work where few of their columns are read, or only their statistics.
+     */
+    private static boolean decodesLittle(Aggregation what, ScanCost cost, Allowance allowance) {
+        long blocks = cost.blocks();
+        if (what.isBasic() && what.times().interval() == 0) {
+            blocks = Math.min(blocks, 2 * cost.series() + blocks / STATISTICS_A_BLOCK);
+        }
+        long columns = blocks * what.fields().size();
+        return cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX
+                && columns <= TOTALS_COLUMNS_MAX
+                && allowance.takeColumns(columns);
     }
 
     /** One block of each series is always little: a series that is written seldom has no more. */

@@ -241,6 +241,11 @@ public final class MeasurementRead {
         picker = sent ? new ScanFilter(reader, rows) : null;
     }
 
+    /** Whether these are the columns that it gives. */
+    public boolean gives(List<ColumnReader.Wanted> columns) {
+        return wanted.equals(columns);
+    }
+
     /** Which rows count, once it is known which columns are wanted. */
     public RowFilter rowFilter() {
         return rows;

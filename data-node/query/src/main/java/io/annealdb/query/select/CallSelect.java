@@ -40,6 +40,7 @@ final class CallSelect extends SelectRun {
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
     private GroupValues stored; // where values are needed as they are stored; else null
+    private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
 
     /**
      * @param shards in which the reads are, those of subqueries aside
@@ -74,19 +75,28 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<GroupKey> begin() {
-        boolean storedValues = Each.any(bound.calls(), CallSelect::readsStored);
-        boolean limited = limitsSeries();
-        if (storedValues && !limited) {
-            stored = GroupValues.together(bound, reads, groupsAscend(), shards, context);
-            if (stored != null) {
-                return stored.keys();
-            }
+        if (fetched == null) {
+            fetched =
+                    oneScan()
+                            .map(some -> new RowFetch(shards, context).of(some, Long.MAX_VALUE))
+                            .orElse(null);
         }
+        stored = fetched == null ? null : GroupValues.together(bound, fetched, context);
+        if (stored != null) {
+            return stored.keys();
+        }
+        boolean storedValues = Each.any(bound.calls(), CallSelect::readsStored);
         boolean listed =
-                storedValues || limited || Each.all(bound.calls(), call -> call.column().tag());
+                storedValues
+                        || limitsSeries()
+                        || Each.all(bound.calls(), call -> call.column().tag());
         SeriesGroups all =
                 listed
-                        ? new SeriesGroups(MeasurementRead.together(reads), bound, shards, context)
+                        ? new SeriesGroups(
+                                fetched == null ? MeasurementRead.together(reads) : fetched,
+                                bound,
+                                shards,
+                                context)
                         : null;
         List<GroupKey> inOrder = listed ? all.inOrder(groupsAscend()) : List.of();
         stored = storedValues ? GroupValues.of(bound, all, inOrder, context) : null;
@@ -104,6 +114,13 @@ final class CallSelect extends SelectRun {
             totals = aggregated(all);
         }
         return listed ? inOrder.iterator() : totals.keys();
+    }
+
+    /** What is read of stored values, if one scan can do that for all groups. */
+    private Optional<List<MeasurementRead>> oneScan() {
+        return limitsSeries()
+                ? Optional.empty()
+                : GroupValues.oneScan(bound, reads, groupsAscend());
     }
 
     /** Reads all groups at once; if one of them is too large for that, each by itself. */
@@ -168,9 +185,18 @@ final class CallSelect extends SelectRun {
         return within || bound.select().ascending();
     }
 
-    /** Begins, unless shards are asked for more than what rows come to. */
+    /** Begins, unless shards are asked for more than what rows come to, or than one scan. */
     @Override
     boolean isAsPlanned() {
+        List<MeasurementRead> scanned = oneScan().orElse(List.of());
+        if (scanned.size() == 1 && reads.size() == 1) {
+            fetched =
+                    new RowFetch(shards, context)
+                            .ifAsPlanned(scanned.get(0), Long.MAX_VALUE)
+                            .map(List::of)
+                            .orElse(null);
+            return fetched != null;
+        }
         if (reads.size() != 1
                 || !reads.get(0).hasAny()
                 || !isComputedThere(reads.get(0), whatIsAsked())) {

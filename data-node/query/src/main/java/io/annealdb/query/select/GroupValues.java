@@ -1,11 +1,11 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
-import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
@@ -15,7 +15,6 @@ import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
 import io.annealdb.query.rows.OrderedRows;
-import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
@@ -25,6 +24,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -58,7 +58,7 @@ final class GroupValues {
                     new GroupWindows(
                             listed,
                             inOrder,
-                            read -> read.wanting(wanted),
+                            read -> read.gives(wanted) ? read : read.wanting(wanted),
                             Long.MAX_VALUE,
                             columns.size(),
                             context));
@@ -67,41 +67,41 @@ final class GroupValues {
     }
 
     /**
-     * Reads all groups by one scan; null if that cannot be, or if their values are many.
+     * What one scan of all groups would read; empty if there can be no such scan.
      *
      * @param groupsAscend the order in which they are wanted
      */
-    static GroupValues together(
-            BoundSelect bound,
-            List<MeasurementRead> reads,
-            boolean groupsAscend,
-            OpenShards shards,
-            QueryContext context) {
-        Set<ColumnRef> columns = columns(bound);
+    static Optional<List<MeasurementRead>> oneScan(
+            BoundSelect bound, List<MeasurementRead> reads, boolean groupsAscend) {
+        Set<ColumnRef> columns = bound.aggregates().isEmpty() ? columns(bound) : Set.of();
         boolean possible =
                 columns.size() == 1
-                        && bound.aggregates().isEmpty()
                         && !isOneStream(bound, reads)
                         && groupsAscend == bound.select().ascending()
-                        && reads.stream().allMatch(MeasurementRead::rereadable);
+                        && Each.all(reads, MeasurementRead::rereadable);
         if (!possible) {
-            return null;
+            return Optional.empty();
         }
-        ColumnRef column = columns.iterator().next();
-        List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
-        List<MeasurementRead> some =
-                reads.stream()
-                        .map(read -> read.wanting(wanted))
-                        .filter(MeasurementRead::hasAny)
-                        .toList();
+        List<ColumnReader.Wanted> wanted =
+                List.of(ColumnReader.Wanted.of(columns.iterator().next()));
+        List<MeasurementRead> wanting = Each.map(reads, read -> read.wanting(wanted));
+        return Optional.of(MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)));
+    }
+
+    /**
+     * Reads all groups by one scan; null if their values are many.
+     *
+     * @param reads as {@link #oneScan} has them
+     */
+    static GroupValues together(
+            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
         GroupHeads heads =
                 new GroupHeads(
-                        new RowFetch(shards, context)
-                                .of(MeasurementRead.together(some), Long.MAX_VALUE),
+                        reads,
                         bound,
                         null,
                         null,
-                        new FieldType[] {column.type()},
+                        new FieldType[] {columns(bound).iterator().next().type()},
                         RowOrder.byTime(bound.select().ascending()),
                         Long.MAX_VALUE,
                         context);
@@ -110,8 +110,7 @@ final class GroupValues {
 
     /** Whether there is one group, in one source at most: it gains nothing from being held. */
     private static boolean isOneStream(BoundSelect bound, List<MeasurementRead> reads) {
-        return bound.dimensions().isEmpty()
-                && reads.stream().mapToInt(read -> read.sources().size()).sum() <= 1;
+        return bound.dimensions().isEmpty() && Each.sum(reads, read -> read.sources().size()) <= 1;
     }
 
     private static Set<ColumnRef> columns(BoundSelect bound) {

@@ -503,7 +503,13 @@ class StatementExecutorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SELECT v FROM m", "SELECT * FROM m", "SELECT sum(v) FROM m"})
+    @ValueSource(
+            strings = {
+                "SELECT v FROM m",
+                "SELECT * FROM m",
+                "SELECT sum(v) FROM m",
+                "SELECT cumulative_sum(v) FROM m"
+            })
     void aShortSelectOverManyShardsAsksEachPeerOnce(String statement) throws Exception {
         for (int week = 0; week < 60; week++) {
             cluster.group("db", week * WEEK);
@@ -514,6 +520,24 @@ class StatementExecutorTest {
         cluster.copies.values().forEach(copy -> copy.calls = 0);
         assertThat(cluster.run(statement)).isNotEmpty().isEqualTo(first);
         assertThat(cluster.exchanges).containsExactlyInAnyOrder(new NodeId(2), new NodeId(3));
+        assertThat(cluster.copies.values().stream().mapToInt(copy -> copy.calls).sum())
+                .as("one look at each shard")
+                .isEqualTo(cluster.image().shards().size());
+    }
+
+    @Test
+    void valuesTooManyToBeHeldByGroupAreFetchedOnceAllTheSame() throws Exception {
+        manyShards();
+        for (FakeCopy copy : cluster.copies.values()) {
+            copy.runRows = 1_000;
+            for (int time = 0; time < 8_000; time++) {
+                copy.point("m,host=a", time, 1);
+            }
+        }
+        String statement = "SELECT difference(v) FROM m WHERE host = 'a' GROUP BY host LIMIT 1";
+        cluster.run(statement);
+        cluster.copies.values().forEach(copy -> copy.calls = 0);
+        assertThat(cluster.run(statement)).containsExactly("[1, 0.0]");
         assertThat(cluster.copies.values().stream().mapToInt(copy -> copy.calls).sum())
                 .as("one look at each shard")
                 .isEqualTo(cluster.image().shards().size());

@@ -284,15 +284,17 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     private static ScanCost inFile(BlockFile file, int id, long minTime, long maxTime) {
-        ScanCost cost = ScanCost.NONE;
+        long blocks = 0;
+        long bytes = 0;
         int first = file.firstBlock(id);
         int end = first < 0 ? first : file.endBlock(id);
         for (int block = first; block < end; block++) {
             if (file.minTime(block) <= maxTime && file.maxTime(block) >= minTime) {
-                cost = cost.plus(new ScanCost(0, 0, 0, 1, file.bytes(block)));
+                blocks++;
+                bytes += file.bytes(block);
             }
         }
-        return cost;
+        return new ScanCost(0, 0, 0, blocks, bytes);
     }
 
     @Override

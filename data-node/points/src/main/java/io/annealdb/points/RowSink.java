@@ -13,4 +13,24 @@ public interface RowSink {
      * @param rows good until this returns
      */
     void take(SeriesColumns rows);
+
+    /** The row of a series that may be all that is needed of it. */
+    enum Edge {
+        NONE,
+        FIRST,
+        LAST
+    }
+
+    default Edge edge() {
+        return Edge.NONE;
+    }
+
+    /**
+     * Takes in the row at the {@link #edge} of a series, in place of all its rows.
+     *
+     * @return false if others are needed too; then nothing was taken
+     */
+    default boolean takesEdge(SeriesColumns row) {
+        return false;
+    }
 }

@@ -38,6 +38,8 @@ class AggregatesInShardsTest {
                 "SELECT max(i), h, s FROM m",
                 "SELECT min(i), * FROM m GROUP BY z ORDER BY time DESC",
                 "SELECT last(i), f, z, nowhere FROM m WHERE f < 9",
+                "SELECT last(*) FROM m GROUP BY h",
+                "SELECT first(i), s, h FROM m WHERE time > 10 GROUP BY z ORDER BY time DESC",
                 "SELECT first(b), h FROM m WHERE time >= 30 AND time < 300 GROUP BY time(50ns)",
                 "SELECT top(i, 7), h, f FROM m",
                 "SELECT bottom(i, h, 3), s FROM m WHERE f > 2 GROUP BY z",

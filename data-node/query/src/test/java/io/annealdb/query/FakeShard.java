@@ -1,5 +1,7 @@
 package io.annealdb.query;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -277,7 +280,9 @@ final class FakeShard implements ShardSource, ShardContent {
                 new Part() {
                     @Override
                     public void read(RowSink sink) {
-                        scan(scan)
+                        List<SeriesColumns> runs = Lists.newArrayList(scan(scan));
+                        Set<SeriesKey> taken = offerEdges(runs, scan.ascending(), sink);
+                        Iterators.filter(runs.iterator(), run -> !taken.contains(run.series()))
                                 .forEachRemaining(
                                         run -> {
                                             SeriesSummary summary = summary(run);
@@ -292,6 +297,23 @@ final class FakeShard implements ShardSource, ShardContent {
                         return scan(scan);
                     }
                 });
+    }
+
+    /** The series of which the sink needs no other row. */
+    private Set<SeriesKey> offerEdges(List<SeriesColumns> runs, boolean ascending, RowSink sink) {
+        if (sink.edge() == RowSink.Edge.NONE) {
+            return Set.of();
+        }
+        boolean comesFirst = ascending == (sink.edge() == RowSink.Edge.FIRST);
+        Map<SeriesKey, SeriesColumns> edges = new LinkedHashMap<>();
+        runs.forEach(
+                run ->
+                        edges.merge(
+                                run.series(),
+                                run.rows(new int[] {comesFirst ? 0 : run.size() - 1}, 1),
+                                (earlier, later) -> comesFirst ? earlier : later));
+        edges.values().removeIf(row -> !sink.takesEdge(row));
+        return edges.keySet();
     }
 
     /** Null where a column has values in some rows alone: no block is like that. */

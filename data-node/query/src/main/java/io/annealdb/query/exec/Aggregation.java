@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.Each;
+import io.annealdb.points.RowSink;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
@@ -56,6 +57,19 @@ public record Aggregation(
     /** Whether nodes of all releases compute it. */
     public boolean isBasic() {
         return beside.isEmpty() && !filter.hasCondition() && portable();
+    }
+
+    /** Which row of a series decides all calls, if it has a value for each. */
+    RowSink.Edge edge() {
+        if (times.interval() > 0 || filter.hasCondition()) {
+            return RowSink.Edge.NONE;
+        }
+        if (hasOnly(call -> call.function().equals("last"))) {
+            return RowSink.Edge.LAST;
+        }
+        return hasOnly(call -> call.function().equals("first"))
+                ? RowSink.Edge.FIRST
+                : RowSink.Edge.NONE;
     }
 
     /** Whether it can be computed where the rows lie. */

@@ -113,6 +113,23 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         }
     }
 
+    @Override
+    public Edge edge() {
+        return what.edge();
+    }
+
+    @Override
+    public boolean takesEdge(SeriesColumns row) {
+        SeriesColumns read = reader().read(row);
+        for (int call = 0; call < what.calls().size(); call++) {
+            if (!read.columns()[call].has(0)) {
+                return false;
+            }
+        }
+        add(read);
+        return true;
+    }
+
     /** Takes in a run whose first columns are the arguments of the aggregates, in order. */
     public void add(SeriesColumns run) {
         int group = group(run.series());

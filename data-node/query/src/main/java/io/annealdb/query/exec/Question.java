@@ -400,6 +400,17 @@ public sealed interface Question<A> {
                             holding.accept(0);
                             totals.take(rows);
                         }
+
+                        @Override
+                        public Edge edge() {
+                            return totals.edge();
+                        }
+
+                        @Override
+                        public boolean takesEdge(SeriesColumns row) {
+                            holding.accept(0);
+                            return totals.takesEdge(row);
+                        }
                     });
             return totals;
         }

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
@@ -101,9 +102,9 @@ final class ShortReads {
             blocks = Math.min(blocks, 2 * cost.series() + blocks / STATISTICS_A_BLOCK);
         }
         long columns = blocks * what.fields().size();
-        return cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX
-                && columns <= TOTALS_COLUMNS_MAX
-                && allowance.takeColumns(columns);
+        boolean fewCached =
+                cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX || what.edge() == RowSink.Edge.LAST;
+        return fewCached && columns <= TOTALS_COLUMNS_MAX && allowance.takeColumns(columns);
     }
 
     /** One block of each series is always little: a series that is written seldom has no more. */

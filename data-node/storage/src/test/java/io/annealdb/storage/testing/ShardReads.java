@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Page;
+import io.annealdb.points.RowSink;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -49,6 +50,7 @@ public final class ShardReads {
             assertThat(firstRows(view, fields, true)).isEqualTo(ends(rows, TreeMap::firstEntry));
             assertThat(firstRows(view, fields, false)).isEqualTo(ends(rows, TreeMap::lastEntry));
             assertThat(tallies(view, fields, true)).isEqualTo(tallies(view, fields, false));
+            assertEdges(view, fields);
             assertTagsAreThoseOfSeries(view);
             assertSeriesInTime(view, visible.keySet());
             assertThat(view.series(new SeriesPredicate.Every()))
@@ -81,12 +83,36 @@ public final class ShardReads {
 
     /** In a stretch of time, so that it cuts blocks. */
     private static Object tallies(ShardView view, List<String> fields, boolean summariesToo) {
-        Tallies tallies = new Tallies(summariesToo);
+        return read(
+                        view,
+                        fields,
+                        5,
+                        RandomRows.TIMES - 50,
+                        new Tallies(summariesToo, RowSink.Edge.NONE))
+                .all();
+    }
+
+    private static Tallies read(
+            ShardView view, List<String> fields, long from, long to, Tallies tallies) {
         ShardView.Scan scan =
-                new ShardView.Scan(
-                        new SeriesPredicate.Every(), fields, 5, RandomRows.TIMES - 50, true);
+                new ShardView.Scan(new SeriesPredicate.Every(), fields, from, to, true);
         view.parts(scan, 3).forEach(part -> part.read(tallies));
-        return tallies.all();
+        return tallies;
+    }
+
+    /** Of all fields and of the first alone, with and without blocks that the range cuts. */
+    private static void assertEdges(ShardView view, List<String> all) {
+        for (List<String> fields : List.of(all, all.subList(0, Math.min(1, all.size())))) {
+            for (int cut : new int[] {-RandomRows.TIMES, 20}) {
+                long to = RandomRows.TIMES - cut;
+                Tallies ofRows = read(view, fields, cut, to, new Tallies(false, RowSink.Edge.NONE));
+                for (RowSink.Edge edge : List.of(RowSink.Edge.FIRST, RowSink.Edge.LAST)) {
+                    assertThat(read(view, fields, cut, to, new Tallies(false, edge)).at(edge))
+                            .as("%s of %s", edge, fields)
+                            .isEqualTo(ofRows.at(edge));
+                }
+            }
+        }
     }
 
     /** Of ranges that lie within blocks, cut them, and hold whole files. */

@@ -5,16 +5,21 @@ import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What each field of each series comes to, from rows and, if it takes them, from summaries. */
 final class Tallies implements RowSink {
     private final boolean summariesToo;
+    private final Edge edge;
     private final Map<SeriesKey, Map<Integer, Tally>> fields = new TreeMap<>();
 
-    Tallies(boolean summariesToo) {
+    Tallies(boolean summariesToo, Edge edge) {
         this.summariesToo = summariesToo;
+        this.edge = edge;
     }
 
     /** Doubles are not summed: the last digit hangs on the order. */
@@ -41,6 +46,10 @@ final class Tallies implements RowSink {
                     earlier ? first : other.first,
                     Math.max(lastTime, other.lastTime),
                     later ? last : other.last);
+        }
+
+        String at(Edge edge) {
+            return edge == Edge.FIRST ? firstTime + " " + first : lastTime + " " + last;
         }
 
         @SuppressWarnings("unchecked")
@@ -87,6 +96,31 @@ final class Tallies implements RowSink {
                 }
             }
         }
+    }
+
+    @Override
+    public Edge edge() {
+        return edge;
+    }
+
+    @Override
+    public boolean takesEdge(SeriesColumns row) {
+        boolean full = Arrays.stream(row.columns()).allMatch(column -> column.has(0));
+        if (full) {
+            take(row);
+        }
+        return full;
+    }
+
+    /** The time and value at an edge of each field of each series. */
+    List<String> at(Edge wanted) {
+        List<String> found = new ArrayList<>();
+        fields.forEach(
+                (series, tallies) ->
+                        tallies.forEach(
+                                (field, tally) ->
+                                        found.add(series + " " + field + " " + tally.at(wanted))));
+        return found;
     }
 
     private static Tally tally(

@@ -2,7 +2,6 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.Shape;
-import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.Lane;
@@ -13,14 +12,15 @@ import java.util.Map;
 
 /**
  * Finds the first or the last row of series without reading a block: the statistics of a block have
- * both, and where no other block or cache reaches as far, that row is the series' own. For one scan
- * and thread.
+ * both, and where no other block or cache reaches as far, that row is the series' own; a cache
+ * knows its newest. For one scan and thread.
  */
 final class BlockEdges {
     private final SeriesPlaces places;
     private final Snapshot snapshot;
     private final List<Snapshot.Part> caches;
-    private final ShardView.Scan scan;
+    private final SeriesReader.Wanted wanted;
+    private final SeriesReader reader;
 
     /** By shape as a file holds it: which columns feed the lanes. */
     private final Map<Shape, int[]> columns = new IdentityHashMap<>();
@@ -31,15 +31,39 @@ final class BlockEdges {
     /**
      * @param places where the series stands that is asked for
      */
-    BlockEdges(Snapshot snapshot, ShardView.Scan scan, SeriesPlaces places) {
+    BlockEdges(
+            Snapshot snapshot,
+            SeriesReader.Wanted wanted,
+            SeriesPlaces places,
+            SeriesReader reader) {
         this.places = places;
         this.snapshot = snapshot;
         this.caches = snapshot.caches();
-        this.scan = scan;
+        this.wanted = wanted;
+        this.reader = reader;
     }
 
-    /** The row that the scan comes to first; null if it takes reading it. */
+    /** The row that the scan comes to first; null if it takes reading the series. */
     SeriesColumns first(Candidate series, ScanLanes lanes) {
+        SeriesColumns row = ofBlocks(series, lanes);
+        return row != null || wanted.ascending() ? row : newestCached(series, lanes);
+    }
+
+    /** The last row where it is in a cache, without a look at those before it. */
+    private SeriesColumns newestCached(Candidate series, ScanLanes lanes) {
+        long newest = snapshot.newestCached(series.key(), series.id());
+        if (newest < wanted.from() || newest > wanted.to()) {
+            return null;
+        }
+        reader.start(
+                lanes.lanes,
+                series.key(),
+                series.id(),
+                new SeriesReader.Wanted(newest, newest, false, false));
+        return lanes.next(series.key(), reader, false, 1);
+    }
+
+    private SeriesColumns ofBlocks(Candidate series, ScanLanes lanes) {
         BlockFile file = null;
         int edge = -1;
         long key = Long.MAX_VALUE; // ascends in the order of the scan
@@ -49,8 +73,8 @@ final class BlockEdges {
             for (int block = places.firstBlock(each); block < end; block++) {
                 long own = key(blocks.minTime(block), blocks.maxTime(block));
                 boolean within =
-                        blocks.minTime(block) <= scan.maxTime()
-                                && scan.minTime() <= blocks.maxTime(block);
+                        blocks.minTime(block) <= wanted.to()
+                                && wanted.from() <= blocks.maxTime(block);
                 if (within && own == key) {
                     edge = -1; // both have a row of that time
                 } else if (within && own < key) {
@@ -64,14 +88,14 @@ final class BlockEdges {
     }
 
     private long key(long minTime, long maxTime) {
-        return scan.ascending() ? minTime : ~maxTime;
+        return wanted.ascending() ? minTime : ~maxTime;
     }
 
     /**
      * Whether the edge of a block lies in the scan's range, and nothing cached or deleted meets it.
      */
     private boolean stands(Candidate series, BlockFile file, int block, long key) {
-        if (key < key(scan.minTime(), scan.maxTime())) {
+        if (key < key(wanted.from(), wanted.to())) {
             return false;
         }
         for (Snapshot.Part part : caches) {
@@ -96,8 +120,8 @@ final class BlockEdges {
         if (!Lane.feeds(fed)) {
             return null;
         }
-        file.edge(block, fed, scan.ascending(), values);
-        long time = scan.ascending() ? file.minTime(block) : file.maxTime(block);
+        file.edge(block, fed, wanted.ascending(), values);
+        long time = wanted.ascending() ? file.minTime(block) : file.maxTime(block);
         return lanes.row(series.key(), time, fed, values);
     }
 }

@@ -37,10 +37,13 @@ final class SnapshotPart implements ShardView.Part {
         SeriesPlaces places = SeriesPlaces.of(snapshot, series);
         SeriesReader reader = new SeriesReader(snapshot, true, ColumnArrays.usedAgain(), places);
         SeriesReader.Wanted wanted = SeriesReader.Wanted.of(scan);
+        BlockEdges edges = edges(sink.edge(), places, reader);
         for (Candidate each : series) {
             places.find(each.id());
             ScanLanes lanes = lanesOf.of(each.key());
-            if (!lanes.isEmpty() && !takesOnly(each, lanes, reader, wanted, sink)) {
+            if (!lanes.isEmpty()
+                    && !takesOnly(each, lanes, reader, wanted, sink)
+                    && !takesEdge(each, lanes, edges, sink)) {
                 reader.start(
                         lanes.lanes, each.key(), each.id(), wanted, offering(sink, each, lanes));
                 SeriesColumns rows =
@@ -51,6 +54,25 @@ final class SnapshotPart implements ShardView.Part {
                 }
             }
         }
+    }
+
+    /** Null if no edge is wanted. */
+    private BlockEdges edges(RowSink.Edge edge, SeriesPlaces places, SeriesReader reader) {
+        if (edge == RowSink.Edge.NONE) {
+            return null;
+        }
+        boolean ascending = edge == RowSink.Edge.FIRST;
+        return new BlockEdges(
+                snapshot,
+                new SeriesReader.Wanted(scan.minTime(), scan.maxTime(), ascending, false),
+                places,
+                reader);
+    }
+
+    private static boolean takesEdge(
+            Candidate series, ScanLanes lanes, BlockEdges edges, RowSink sink) {
+        SeriesColumns row = edges == null ? null : edges.first(series, lanes);
+        return row != null && sink.takesEdge(row);
     }
 
     /** Whether all that a series has is one block, which the sink takes by its statistics. */

@@ -19,7 +19,6 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     /** Rows that a filter is given at once, at least. */
     private static final int FILTERED_MIN = 256;
 
-    private final Snapshot snapshot;
     private final Iterator<Candidate> series;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
@@ -37,7 +36,6 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
 
     SnapshotScan(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
-        this.snapshot = snapshot;
         this.series = series.iterator();
         this.lanesOf = lanesOf;
         this.scan = scan;
@@ -51,7 +49,10 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
         this.wanted = SeriesReader.Wanted.of(scan);
-        this.edges = rowsMax == 1 && picker == null ? new BlockEdges(snapshot, scan, places) : null;
+        this.edges =
+                rowsMax == 1 && picker == null
+                        ? new BlockEdges(snapshot, wanted, places, reader)
+                        : null;
     }
 
     @Override
@@ -107,22 +108,6 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     /** The first row wanted, where it is found without a look at the others. */
     private boolean takeEdge() {
         next = edges.first(current, lanes);
-        given = next == null ? 0 : 1;
-        return next != null || !scan.ascending() && takeNewest();
-    }
-
-    /** The last row where it is in a cache, without a look at those before it. */
-    private boolean takeNewest() {
-        long newest = snapshot.newestCached(current.key(), current.id());
-        if (newest < scan.minTime() || newest > scan.maxTime()) {
-            return false;
-        }
-        reader.start(
-                lanes.lanes,
-                current.key(),
-                current.id(),
-                new SeriesReader.Wanted(newest, newest, false, false));
-        next = lanes.next(current.key(), reader, false, 1);
         given = next == null ? 0 : 1;
         return next != null;
     }

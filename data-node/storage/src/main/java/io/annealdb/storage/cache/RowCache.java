@@ -283,22 +283,26 @@ public final class RowCache {
      * Brings the rows of some series near the processor, a row of each in turn. Each row tells
      * where the one before it stands, so on the way through one series memory is waited for at
      * each; here it is asked for one row of every series at a time.
+     *
+     * @param from the oldest time that will be read
      */
-    public void fetch(List<CachedSeries> some) {
+    public void fetch(List<CachedSeries> some, long from) {
         long[] places = new long[some.size()];
+        long[] oldest = new long[places.length];
         for (int i = 0; i < places.length; i++) {
             places[i] = some.get(i).tail;
+            oldest[i] = some.get(i).oldestBefore(from);
         }
-        while (stepBack(places)) {
+        while (stepBack(places, oldest)) {
             // The rows are read, that is all.
         }
     }
 
-    private boolean stepBack(long[] places) {
+    private boolean stepBack(long[] places, long[] oldest) {
         boolean any = false;
         for (int i = 0; i < places.length; i++) {
             if (places[i] != CachedSeries.NO_ROW) {
-                places[i] = before(places[i]);
+                places[i] = time(places[i]) < oldest[i] ? CachedSeries.NO_ROW : before(places[i]);
                 any = true;
             }
         }

@@ -158,7 +158,7 @@ public final class SeriesReader {
         if (holder == null
                 || holder.file().minTime(only) < wanted.from()
                 || holder.file().maxTime(only) > wanted.to()
-                || !cached(key, wanted).isEmpty()
+                || mayBeCached(key, wanted)
                 || !snapshot.deletesFor(key, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
@@ -221,6 +221,18 @@ public final class SeriesReader {
 
     private static boolean within(BlockFile file, int block, Wanted wanted) {
         return file.minTime(block) <= wanted.to() && wanted.from() <= file.maxTime(block);
+    }
+
+    private boolean mayBeCached(SeriesKey key, Wanted wanted) {
+        for (Snapshot.Part part : caches) {
+            CachedSeries series = part.held(key);
+            if (series != null
+                    && series.minTime() <= wanted.to()
+                    && wanted.from() <= series.maxTime()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<CacheRuns> cached(SeriesKey key, Wanted wanted) {

@@ -38,7 +38,10 @@ final class SnapshotPart implements ShardView.Part {
         SeriesReader reader = new SeriesReader(snapshot, true, ColumnArrays.usedAgain(), places);
         SeriesReader.Wanted wanted = SeriesReader.Wanted.of(scan);
         BlockEdges edges = edges(sink.edge(), places, reader);
-        for (Candidate each : series) {
+        Iterator<Candidate> all =
+                edges == null ? PrefetchedSeries.of(snapshot, series, wanted) : series.iterator();
+        while (all.hasNext()) {
+            Candidate each = all.next();
             places.find(each.id());
             ScanLanes lanes = lanesOf.of(each.key());
             if (!lanes.isEmpty()

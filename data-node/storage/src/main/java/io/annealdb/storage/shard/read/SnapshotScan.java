@@ -36,7 +36,6 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
 
     SnapshotScan(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
-        this.series = series.iterator();
         this.lanesOf = lanesOf;
         this.scan = scan;
         this.picker = scan.filter().map(ShardView.Filter::picker).orElse(null);
@@ -49,6 +48,8 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
         this.wanted = SeriesReader.Wanted.of(scan);
+        this.series =
+                rowsMax == 1 ? series.iterator() : PrefetchedSeries.of(snapshot, series, wanted);
         this.edges =
                 rowsMax == 1 && picker == null
                         ? new BlockEdges(snapshot, wanted, places, reader)

@@ -47,7 +47,7 @@ final class CacheOutput {
         writer.expect(sorted.size());
         for (int from = 0; from < sorted.size(); from += FETCHED) {
             List<CachedSeries> some = sorted.subList(from, Math.min(from + FETCHED, sorted.size()));
-            cache.fetch(some);
+            cache.fetch(some, Long.MIN_VALUE);
             for (CachedSeries series : some) {
                 output.write(series);
             }

@@ -57,10 +57,31 @@ final class PackedBits {
             for (int i = 0; i < count; i++) {
                 into[to + i] = 0;
             }
+        } else if (4 * width <= WORD_BITS) {
+            int done = count & -Byte.SIZE; // these end with a byte
+            readFours(source, at, done, width, into, to);
+            readNarrow(source, at + bytes(done, width), count - done, width, into, to + done);
         } else if (width <= WORD_BITS) {
             readNarrow(source, at, count, width, into, to);
         } else {
             readWide(source, at, count, width, into, to);
+        }
+    }
+
+    /** A loop over the numbers of one word would cost as much as reading them. */
+    private static void readFours(
+            byte[] source, int at, int count, int width, long[] into, int to) {
+        long mask = (1L << width) - 1;
+        int bit = 0;
+        for (int i = to; i < to + count - 3; i += 4, bit += 4 * width) {
+            long word = (long) LONGS.get(source, at + (bit >>> 3)) >>> (bit & 7);
+            into[i] = word & mask;
+            word >>>= width;
+            into[i + 1] = word & mask;
+            word >>>= width;
+            into[i + 2] = word & mask;
+            word >>>= width;
+            into[i + 3] = word & mask;
         }
     }
 

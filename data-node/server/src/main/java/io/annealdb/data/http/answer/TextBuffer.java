@@ -2,10 +2,28 @@ package io.annealdb.data.http.answer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /** Text in bytes, put together piece by piece. For one thread. */
 class TextBuffer {
     private static final int DIGITS_MAX = 19; // of a long
+
+    /** So many digits are written with the arithmetic of ints. */
+    private static final int INT_DIGITS = 8;
+
+    private static final long INT_POWER = 100_000_000;
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> 10 * power).limit(DIGITS_MAX).toArray();
+
+    /** "00" to "99". */
+    private static final byte[] PAIRS = new byte[200];
+
+    static {
+        for (int number = 0; number < 100; number++) {
+            PAIRS[2 * number] = (byte) ('0' + number / 10);
+            PAIRS[2 * number + 1] = (byte) ('0' + number % 10);
+        }
+    }
 
     /** The first {@link #size} bytes are text. */
     protected byte[] held;
@@ -68,24 +86,48 @@ class TextBuffer {
 
     /** A whole number in decimal digits. */
     final void putNumber(long number) {
-        if (number < 0 || held.length - size < DIGITS_MAX) {
+        if (number == Long.MIN_VALUE || held.length - size <= DIGITS_MAX) {
             putAscii(Long.toString(number));
             return;
         }
-        if (number < 10) {
-            held[size++] = (byte) ('0' + number);
-            return;
+        if (number < 0) {
+            held[size++] = '-';
         }
-        int digits = 1;
-        for (long least = 10; digits < DIGITS_MAX && number >= least; least *= 10) {
-            digits++;
-        }
-        long left = number;
-        for (int at = size + digits - 1; at >= size; at--) {
-            held[at] = (byte) ('0' + left % 10);
-            left /= 10;
-        }
+        int digits = digits(Math.abs(number));
+        writeDigits(Math.abs(number), digits, held, size);
         size += digits;
+    }
+
+    /** Of a number that is not negative; log10(2) is about 1233 / 4096. */
+    private static int digits(long number) {
+        int atLeast = (Long.SIZE - Long.numberOfLeadingZeros(number)) * 1233 >>> 12;
+        return Math.max(1, number < POWERS[atLeast] ? atLeast : atLeast + 1);
+    }
+
+    /** With zeros before it, up to so many digits. Few of the divisions are of longs. */
+    private static void writeDigits(long number, int digits, byte[] into, int from) {
+        long left = number;
+        int at = from + digits;
+        while (at - from > INT_DIGITS) {
+            long upper = left / INT_POWER;
+            at -= INT_DIGITS;
+            writeInt((int) (left - upper * INT_POWER), INT_DIGITS, into, at);
+            left = upper;
+        }
+        writeInt((int) left, at - from, into, from);
+    }
+
+    private static void writeInt(int number, int digits, byte[] into, int from) {
+        int left = number;
+        int at = from + digits;
+        for (; at - from >= 2; left /= 100) {
+            int pair = 2 * (left % 100);
+            into[--at] = PAIRS[pair + 1];
+            into[--at] = PAIRS[pair];
+        }
+        if (at > from) {
+            into[from] = (byte) ('0' + left);
+        }
     }
 
     /**
@@ -95,17 +137,12 @@ class TextBuffer {
      * @param decimals how many of them stand after the point: 1 to 24
      */
     final void putFraction(long digits, int decimals) {
-        int at = fraction.length;
-        long left = digits;
-        for (int i = 0; i < decimals; i++, left /= 10) {
-            fraction[--at] = (byte) ('0' + left % 10);
-        }
-        fraction[--at] = '.';
-        do {
-            fraction[--at] = (byte) ('0' + left % 10);
-            left /= 10;
-        } while (left > 0);
-        put(fraction, at, fraction.length - at);
+        int all = Math.max(digits(digits), decimals + 1);
+        int whole = all - decimals;
+        writeDigits(digits, all, fraction, 1);
+        System.arraycopy(fraction, 1, fraction, 0, whole);
+        fraction[whole] = '.';
+        put(fraction, 0, all + 1);
     }
 
     final void put(byte[] bytes, int from, int length) {

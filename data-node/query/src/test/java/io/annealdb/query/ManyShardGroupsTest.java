@@ -37,6 +37,9 @@ class ManyShardGroupsTest {
                 "SELECT * FROM m, m WHERE h = 'h1' OR h = 'h3' ORDER BY time DESC",
                 "SELECT * FROM m GROUP BY h",
                 "SELECT * FROM m WHERE f > 90 GROUP BY h ORDER BY time DESC LIMIT 3 OFFSET 1",
+                "SELECT * FROM m GROUP BY h ORDER BY time DESC LIMIT 1",
+                "SELECT g FROM m, m, n GROUP BY h LIMIT 2",
+                "SELECT f FROM m WHERE time > 950 GROUP BY h LIMIT 12 OFFSET 11",
                 "SELECT difference(f), difference(g) FROM m GROUP BY h",
                 "SELECT cumulative_sum(f) FROM m WHERE time > 700 GROUP BY h SLIMIT 9 SOFFSET 1",
                 "SELECT count(f) FROM (SELECT f FROM m WHERE f > 9 GROUP BY h LIMIT 20)",
@@ -75,6 +78,21 @@ class ManyShardGroupsTest {
         String statement = "SELECT difference(f), difference(g) FROM m GROUP BY h";
         assertThat(scans(cluster, statement)).isEqualTo(100 * 3 * 2);
         assertThat(scans(cluster.elsewhere(), statement)).as("three windows").isEqualTo(3 * 3 * 2);
+    }
+
+    @Test
+    void theNewestRowOfEachGroupTakesTheMemoryOfOneShardGroup() {
+        FakeCluster cluster = new FakeCluster(10, 1, 50).create("db");
+        for (int row = 0; row < 40 * 300; row++) {
+            cluster.write("db", "m,h=h" + row % 300 + " f=1 " + row / 300 * 10);
+        }
+        int before = cluster.scans();
+        read(
+                cluster,
+                "SELECT * FROM m GROUP BY h ORDER BY time DESC LIMIT 1",
+                Contexts.withShare(256 << 10),
+                () -> {});
+        assertThat(cluster.scans() - before).as("one pass").isEqualTo(40);
     }
 
     @Test

@@ -3,7 +3,8 @@ package io.annealdb.query.exec;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
-import java.io.ByteArrayOutputStream;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,10 +48,34 @@ public final class GroupKey implements Comparable<GroupKey> {
      * @param values one a tag, empty where a series lacks it
      */
     public static GroupKey of(String measurement, List<String> tags, List<String> values) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        write(measurement, text);
-        values.forEach(value -> write(value, text));
-        return new GroupKey(tags, text.toByteArray());
+        ByteWriter text = new ByteWriter(64);
+        append(measurement.getBytes(StandardCharsets.UTF_8), text);
+        values.forEach(value -> append(value.getBytes(StandardCharsets.UTF_8), text));
+        return new GroupKey(tags, text.toBytes());
+    }
+
+    /** What {@link #write} wrote of a key with these tags. */
+    static GroupKey read(ByteReader in, List<String> tags) {
+        ByteWriter text = new ByteWriter(64);
+        for (int part = 0; part <= tags.size(); part++) {
+            append(in.readBlock(), text);
+        }
+        return new GroupKey(tags, text.toBytes());
+    }
+
+    /** For another node: the measurement and each value, as a length and bytes. */
+    void write(ByteWriter out) {
+        for (int from = 0, end; from < bytes.length; from = end + END.length) {
+            end = end(from);
+            int zeros = 0;
+            for (int at = from; at < end; at++) {
+                zeros += bytes[at] == 0 ? 1 : 0;
+            }
+            out.writeUnsigned(end - from - zeros);
+            for (int at = from; at < end; at += bytes[at] == 0 ? 2 : 1) {
+                out.writeByte(bytes[at]);
+            }
+        }
     }
 
     /** In the order of an answer; sorts the array. */
@@ -63,14 +88,14 @@ public final class GroupKey implements Comparable<GroupKey> {
         return out;
     }
 
-    private static void write(String part, ByteArrayOutputStream text) {
-        for (byte letter : part.getBytes(StandardCharsets.UTF_8)) {
-            text.write(letter);
-            if (letter == 0) {
-                text.write(255);
+    private static void append(byte[] part, ByteWriter text) {
+        for (byte each : part) {
+            text.writeByte(each);
+            if (each == 0) {
+                text.writeByte(255);
             }
         }
-        text.writeBytes(END);
+        text.writeBytes(END, 0, END.length);
     }
 
     /** The group of a series. */

@@ -12,7 +12,6 @@ import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
@@ -336,8 +335,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private static void write(HeldGroups groups, int group, ByteWriter out) {
         GroupKey key = groups.numbers().key(group);
         out.writeByte(1);
-        out.writeText(key.measurement());
-        key.tagMap().values().forEach(out::writeText);
+        key.write(out);
         groups.states().write(group, out);
     }
 
@@ -350,12 +348,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         ByteReader in = new ByteReader(bytes, 0, bytes.length);
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
         while (in.readByte() == 1) {
-            String measurement = in.readText();
-            List<String> values = new ArrayList<>();
-            for (int tag = 0; tag < what.tags().size(); tag++) {
-                values.add(in.readText());
-            }
-            GroupKey key = GroupKey.of(measurement, what.tags(), values);
+            GroupKey key = GroupKey.read(in, what.tags());
             totals.groups().states().read(totals.groups().numbers().of(key), in);
         }
         in.end();

@@ -5,6 +5,7 @@ import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.SeriesSource;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
@@ -60,6 +61,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
     private SeriesKey series; // whose rows came last
     private GroupKey group; // of that series; null if it is not wanted
     private long rows; // of that series
+    private FilledGroups filled; // while a read is taken
     private long runsSeen; // in this pass over the sources
     private long rowsSeen;
 
@@ -157,22 +159,41 @@ public final class GroupHeads implements Iterator<GroupKey> {
         runsSeen = 0;
         rowsSeen = 0;
         for (MeasurementRead read : reads) {
-            try (SourceScans scans = read.scans(read.sources(), first.rowsMax(), context)) {
-                while (scans.hasNext()) {
-                    if (!takeAll(scans.next(), from)) {
-                        heads = List.of();
-                        held = new PackedRuns(columns);
-                        context.room().close();
-                        return false;
-                    }
-                }
+            if (!takeAll(read, from)) {
+                heads = List.of();
+                held = new PackedRuns(columns);
+                context.room().close();
+                return false;
             }
         }
         sort();
         return true;
     }
 
-    /** False if the groups turn out to be better read one by one. */
+    /** False if the groups turn out to be better read one by one, as of the next. */
+    private boolean takeAll(MeasurementRead read, GroupKey from) {
+        List<List<SeriesSource>> shardGroups =
+                first.rowsMax() == Long.MAX_VALUE
+                        ? List.of(read.sources())
+                        : TimeBatches.shardGroups(read, ascending);
+        filled = new FilledGroups(first.rowsMax(), shardGroups.size());
+        List<SeriesSource> inOrder = new ArrayList<>();
+        shardGroups.forEach(inOrder::addAll);
+        try (SourceScans scans = read.scans(inOrder, first.rowsMax(), context)) {
+            for (List<SeriesSource> shards : shardGroups) {
+                for (int shard = 0; shard < shards.size(); shard++) {
+                    if (!takeAll(scans.next(), from)) {
+                        return false;
+                    }
+                }
+                filled.nextShardGroup();
+            }
+            return true;
+        } finally {
+            filled = null;
+        }
+    }
+
     private boolean takeAll(Iterator<SeriesColumns> scan, GroupKey from) {
         series = null;
         while (scan.hasNext()) {
@@ -183,15 +204,19 @@ public final class GroupHeads implements Iterator<GroupKey> {
             if (from == null && hasTooManyRows()) {
                 return false;
             }
-            if (bytes > bytesMax) {
+            if (isFull()) {
                 makeRoom();
             }
         }
         return true;
     }
 
+    private boolean isFull() {
+        return bytes + filled.heapBytes() > bytesMax;
+    }
+
     private boolean hasTooManyRows() {
-        boolean inVain = rest != null || bytes > bytesMax;
+        boolean inVain = rest != null || isFull();
         return rowsSeen > ROWS_MANY * (runsSeen + LOOKED_AT)
                 || inVain && (isWhole() || rowsSeen > ROWS_IN_VAIN_MAX * runsSeen);
     }
@@ -208,11 +233,13 @@ public final class GroupHeads implements Iterator<GroupKey> {
             GroupKey key = groupOf.apply(series);
             boolean inTurn =
                     (from == null || !isBefore(key, from)) && (rest == null || isBefore(key, rest));
-            group = inTurn && (wanted == null || wanted.contains(key)) ? key : null;
+            boolean needed = (wanted == null || wanted.contains(key)) && !filled.isFilled(key);
+            group = inTurn && needed ? key : null;
         }
         if (group != null && rows < first.rowsMax()) {
             int size = (int) Math.min(run.size(), first.rowsMax() - rows);
             hold(group, Runs.rowByRow(0, run, size, columns));
+            filled.add(group, size);
             rows += size;
         }
     }
@@ -265,6 +292,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
         }
         rest = heads.get(kept).group;
         keep(heads.subList(0, kept));
+        filled.retain(key -> isBefore(key, rest));
         series = null; // its group may be among those left out
     }
 

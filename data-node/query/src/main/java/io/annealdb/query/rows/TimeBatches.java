@@ -55,8 +55,7 @@ public final class TimeBatches implements OrderedRows {
 
     /** Whether a read spans enough shard groups. */
     public static boolean areWorthIt(MeasurementRead read) {
-        return !read.ofSubquery()
-                && shardGroups(read.sources(), TimeBatches::times, true).size() > GROUPS_AT_ONCE;
+        return shardGroups(read, true).size() > GROUPS_AT_ONCE;
     }
 
     /**
@@ -71,9 +70,14 @@ public final class TimeBatches implements OrderedRows {
             BiFunction<MeasurementRead, QueryContext, OrderedRows> merge,
             QueryContext context) {
         return new TimeBatches(
-                batches(shardGroups(read.sources(), TimeBatches::times, ascending), 1, shard -> 0),
+                batches(shardGroups(read, ascending), 1, shard -> 0),
                 (shards, held) -> merge.apply(read.from(shards), held),
                 context);
+    }
+
+    /** The sources of a read by shard group, in order of time. */
+    static List<List<SeriesSource>> shardGroups(MeasurementRead read, boolean ascending) {
+        return shardGroups(read.sources(), TimeBatches::times, ascending);
     }
 
     /** The rows of one group of series, as {@link MergedSeries} has them. */
@@ -107,10 +111,14 @@ public final class TimeBatches implements OrderedRows {
         return part.isFew() && part.source() instanceof ShardSource ? part.size() : 0;
     }
 
-    private static TimeRange times(SeriesSource shard) {
-        return shard instanceof FetchedRows fetched
-                ? times(fetched.shard())
-                : ((ShardSource) shard).times();
+    /** What is no shard may have rows of any time. */
+    private static TimeRange times(SeriesSource source) {
+        if (source instanceof FetchedRows fetched) {
+            return times(fetched.shard());
+        }
+        return source instanceof ShardSource shard
+                ? shard.times()
+                : new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** By time; those whose times overlap stay together. */

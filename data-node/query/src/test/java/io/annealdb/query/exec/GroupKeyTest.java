@@ -3,6 +3,8 @@ package io.annealdb.query.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,21 @@ class GroupKeyTest {
         assertThat(group.measurement()).isEqualTo("cpu");
         assertThat(group.tagMap()).containsExactly(Map.entry("a", ""), Map.entry("b", "2"));
         assertThat(group).isEqualTo(GroupKey.of("cpu", TAGS, List.of("", "2")));
+    }
+
+    @Test
+    void aKeyTravelsAsItsTexts() {
+        Random random = new Random(4);
+        for (int i = 0; i < 300; i++) {
+            List<String> parts = List.of("m" + word(random), word(random), word(random));
+            ByteWriter texts = new ByteWriter(16);
+            parts.forEach(texts::writeText);
+            GroupKey key = GroupKey.read(new ByteReader(texts.array(), 0, texts.size()), TAGS);
+            assertThat(key).isEqualTo(GroupKey.of(parts.get(0), TAGS, parts.subList(1, 3)));
+            ByteWriter written = new ByteWriter(16);
+            key.write(written);
+            assertThat(written.toBytes()).isEqualTo(texts.toBytes());
+        }
     }
 
     @Test

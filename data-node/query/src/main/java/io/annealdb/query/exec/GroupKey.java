@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What makes one series of the answer: a measurement, and the values of the tags grouped by. Both
@@ -112,9 +113,16 @@ public final class GroupKey implements Comparable<GroupKey> {
         };
     }
 
-    /** Whether a series of the measurement belongs to the group. */
-    public boolean isOf(SeriesKey series) {
-        return tags.isEmpty() || of(series, tags).equals(this);
+    /** Whether series of the measurement belong to the group; for one thread. */
+    public Predicate<SeriesKey> members() {
+        if (tags.isEmpty()) {
+            return series -> true;
+        }
+        GroupText text = new GroupText(tags);
+        return series -> {
+            text.read(series);
+            return text.is(this);
+        };
     }
 
     /** What the key sorts by, unsigned; not to be changed. */

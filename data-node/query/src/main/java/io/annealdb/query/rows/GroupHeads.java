@@ -170,7 +170,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
         return true;
     }
 
-    /** False if the groups turn out to be better read one by one, as of the next. */
+    /** False if the groups turn out to be better read one by one. */
     private boolean takeAll(MeasurementRead read, GroupKey from) {
         List<List<SeriesSource>> shardGroups =
                 first.rowsMax() == Long.MAX_VALUE

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The rows of one group, merged over series and shards in their {@link RowOrder}; of one time,
@@ -151,12 +152,13 @@ public final class MergedSeries implements OrderedRows {
         long seriesSeen = 0;
         long rowsOfSeries = 0;
         long rows = 0;
+        Predicate<SeriesKey> inGroup = part.group().members();
         while (runs.hasNext()) {
             SeriesColumns run = runs.next();
             if (!run.series().equals(last)) {
                 last = run.series();
                 seriesSeen++;
-                rowsOfSeries = part.has(last) ? 0 : Long.MAX_VALUE;
+                rowsOfSeries = inGroup.test(last) ? 0 : Long.MAX_VALUE;
             }
             if (rowsOfSeries >= first.rowsMax()) {
                 continue;

@@ -50,10 +50,6 @@ public final class SeriesGroups {
         boolean isFew() {
             return size <= NAMED_MAX;
         }
-
-        boolean has(SeriesKey series) {
-            return group.isOf(series);
-        }
     }
 
     /** Series of a group, as they are counted. */

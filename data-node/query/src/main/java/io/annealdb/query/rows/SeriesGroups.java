@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 
@@ -136,17 +137,17 @@ public final class SeriesGroups {
 
     /** The groups of one source; of very many only those that SLIMIT may pick. */
     private final class Found {
-        private final List<String> tags;
+        private final Function<SeriesKey, GroupKey> groupOf;
         private final Map<GroupKey, Members> members = new LinkedHashMap<>();
         private GroupKey last; // of a measurement that has enough; null before one has
         private int enough = BEYOND_SLICE;
 
         Found(List<String> tags) {
-            this.tags = tags;
+            this.groupOf = GroupKey.by(tags);
         }
 
         void add(SeriesKey series) {
-            GroupKey key = GroupKey.of(series, tags);
+            GroupKey key = groupOf.apply(series);
             if (last != null
                     && last.sharesMeasurement(key)
                     && GroupKey.PICKING.compare(key, last) > 0) {

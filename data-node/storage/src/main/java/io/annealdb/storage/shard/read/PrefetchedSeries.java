@@ -1,7 +1,6 @@
 package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Iterators;
-import io.annealdb.points.Each;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -27,7 +26,7 @@ final class PrefetchedSeries {
         if (!snapshot.hasCachedRows() || series.size() < SERIES_MIN) {
             return series.iterator();
         }
-        List<Snapshot.Part> caches = Each.filter(snapshot.caches(), part -> part.mark() > 0);
+        List<Snapshot.Part> caches = snapshot.caches();
         return Iterators.concat(
                 Iterators.transform(
                         Iterators.partition(series.iterator(), AT_ONCE),

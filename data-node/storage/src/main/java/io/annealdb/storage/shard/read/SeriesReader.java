@@ -1,7 +1,6 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
-import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.ShardView;
@@ -58,7 +57,7 @@ public final class SeriesReader {
     SeriesReader(Snapshot snapshot, boolean counted, ColumnArrays arrays, SeriesPlaces places) {
         this.snapshot = snapshot;
         this.arrays = arrays;
-        this.caches = Each.filter(snapshot.caches(), part -> part.mark() > 0);
+        this.caches = snapshot.caches();
         this.places = places;
         this.files = new BlockReader[snapshot.files().size()];
         for (int file = 0; file < files.length; file++) {

@@ -2,7 +2,6 @@ package io.annealdb.points;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,7 +12,7 @@ import java.util.function.ToLongFunction;
 /**
  * What streams do, as plain loops, for code that runs once a request or once a shard of it. Such
  * code sees few elements and is seldom compiled well, so a pipeline's own objects and calls would
- * be most of its cost.
+ * be most of its cost. Guava's {@code Iterables} has {@code any} and {@code all}.
  */
 public final class Each {
     private Each() {}
@@ -42,16 +41,6 @@ public final class Each {
         return list.size() == 1 ? List.of(list.get(0)) : List.copyOf(list);
     }
 
-    /** An immutable list; equal elements stay in their order. */
-    public static <T> List<T> sorted(Collection<T> all, Comparator<? super T> order) {
-        if (all.size() < 2) {
-            return List.copyOf(all);
-        }
-        List<T> sorted = new ArrayList<>(all);
-        sorted.sort(order);
-        return List.copyOf(sorted);
-    }
-
     /** The first element that passes a test. */
     public static <T> Optional<T> first(Collection<T> all, Predicate<? super T> test) {
         for (T element : all) {
@@ -60,30 +49,6 @@ public final class Each {
             }
         }
         return Optional.empty();
-    }
-
-    /** False if there is no element. */
-    public static <T> boolean any(Collection<T> all, Predicate<? super T> test) {
-        return anyIs(true, all, test);
-    }
-
-    /** True if there is no element. */
-    public static <T> boolean all(Collection<T> all, Predicate<? super T> test) {
-        return !anyIs(false, all, test);
-    }
-
-    /** True if there is no element. */
-    public static <T> boolean none(Collection<T> all, Predicate<? super T> test) {
-        return !anyIs(true, all, test);
-    }
-
-    private static <T> boolean anyIs(boolean result, Collection<T> all, Predicate<? super T> test) {
-        for (T element : all) {
-            if (test.test(element) == result) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** How many elements pass a test. */

@@ -1,6 +1,6 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.partial.PickedRow;
@@ -84,7 +84,7 @@ public record Aggregation(
 
     /** Whether a state grows with the different values of its bucket, and can be sent. */
     boolean keepsValues() {
-        return Each.any(calls, this::keepsValues);
+        return Iterables.any(calls, this::keepsValues);
     }
 
     private boolean keepsValues(Aggregate call) {

@@ -1,7 +1,7 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
-import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
@@ -57,7 +57,7 @@ final class GroupStates {
         this.what = what;
         this.buckets = new Buckets(what.times().ascending());
         this.finder = new BucketFinder(what.times().buckets());
-        this.picks = Each.any(what.calls(), Aggregate::keepsTimes);
+        this.picks = Iterables.any(what.calls(), Aggregate::keepsTimes);
         for (Aggregate call : what.calls()) {
             states.add(
                     call.argument().field()

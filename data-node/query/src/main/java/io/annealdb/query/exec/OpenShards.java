@@ -1,6 +1,6 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
@@ -114,7 +114,7 @@ public final class OpenShards implements AutoCloseable {
             BiConsumer<ShardSource, Map<String, Set<FieldType>>> each) {
         List<ShardSource> asked = new ArrayList<>();
         // Where all copies are here, asking them costs less than finding out what has changed.
-        boolean unasked = before && Each.any(shards, catalog::isElsewhere);
+        boolean unasked = before && Iterables.any(shards, catalog::isElsewhere);
         for (ShardSource shard : shards) {
             Optional<Map<String, Set<FieldType>>> known =
                     unasked ? catalog.fieldsBefore(shard, measurement) : Optional.empty();
@@ -135,7 +135,7 @@ public final class OpenShards implements AutoCloseable {
             boolean before,
             Consumer<Question.MeasurementColumns> each) {
         List<ShardSource> asked = new ArrayList<>();
-        boolean unasked = before && Each.any(shards, catalog::isElsewhere);
+        boolean unasked = before && Iterables.any(shards, catalog::isElsewhere);
         for (ShardSource shard : shards) {
             Optional<Question.MeasurementColumns> known =
                     unasked ? catalog.columnsBefore(shard, measurement) : Optional.empty();

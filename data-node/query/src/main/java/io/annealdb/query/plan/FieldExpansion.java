@@ -1,6 +1,6 @@
 package io.annealdb.query.plan;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DataType;
@@ -95,7 +95,8 @@ final class FieldExpansion {
                                                 ? new Expr.VarRef(name, DataType.ANY_FIELD)
                                                 : new Expr.VarRef(name)));
         boolean tagsToo =
-                !refs.isEmpty() && Each.all(select.dimensions(), d -> d instanceof Expr.VarRef);
+                !refs.isEmpty()
+                        && Iterables.all(select.dimensions(), d -> d instanceof Expr.VarRef);
         if (tagsToo) {
             Set<String> grouped = Set.copyOf(dimensions());
             schema.tags().stream()

@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.Expr;
@@ -26,7 +27,8 @@ public final class SelectCompiler {
         this.statement = statement;
         this.now = now;
         this.around = around;
-        this.ofSubqueries = Each.all(statement.sources(), from -> from instanceof Source.Subquery);
+        this.ofSubqueries =
+                Iterables.all(statement.sources(), from -> from instanceof Source.Subquery);
         if (statement.timeZone() != null) {
             this.zone = zone(statement.timeZone());
         } else {

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -114,13 +115,13 @@ public final class GroupWindows {
         while (count < groupsMax && current + count < inOrder.size()) {
             List<Part> more = groups.parts(inOrder.get(current + count));
             keyBytes += keyBytes(more);
-            if (keyBytes > KEY_BYTES_MAX || !Each.all(more, Part::isFew)) {
+            if (keyBytes > KEY_BYTES_MAX || !Iterables.all(more, Part::isFew)) {
                 break;
             }
             parts.addAll(Each.filter(more, part -> part.source() instanceof ShardSource));
             count++;
         }
-        if (inOrder.size() == 1 || Each.none(parts, GroupWindows::isElsewhere)) {
+        if (inOrder.size() == 1 || !Iterables.any(parts, GroupWindows::isElsewhere)) {
             windowEnd = current + Math.max(1, count);
         } else {
             fetchWindow(parts, count);

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
@@ -174,7 +175,7 @@ public final class MeasurementRead {
 
     /** Whether a scan without a filter may stop at a limit: all rows are shown that it counts. */
     private boolean limitable() {
-        return filter.exact() && Each.none(reader.scanned(), found.mixedFields()::contains);
+        return filter.exact() && !Iterables.any(reader.scanned(), found.mixedFields()::contains);
     }
 
     /** Whether the rows are a subquery's answer. */
@@ -253,7 +254,7 @@ public final class MeasurementRead {
 
     /** Whether the measurement has any of the columns wanted. */
     public boolean hasAny() {
-        return Each.any(wanted, found::mayGive);
+        return Iterables.any(wanted, found::mayGive);
     }
 
     /** Whether any row may be shown: where no field is wanted, tags alone are worth none. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -42,7 +43,12 @@ public final class MergedSeries implements OrderedRows {
      */
     public MergedSeries(
             List<SeriesGroups.Part> parts, RowOrder order, long rowsMax, QueryContext context) {
-        this(parts, order, rowsMax, Each.all(parts, part -> part.read().rereadable()), context);
+        this(
+                parts,
+                order,
+                rowsMax,
+                Iterables.all(parts, part -> part.read().rereadable()),
+                context);
         readSlice();
     }
 

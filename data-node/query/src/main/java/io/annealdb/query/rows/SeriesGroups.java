@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.ImmutableList;
 import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
@@ -15,7 +16,6 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -232,7 +232,7 @@ public final class SeriesGroups {
     }
 
     public static List<String> sortedDimensions(BoundSelect bound) {
-        return Each.sorted(bound.dimensions(), Comparator.naturalOrder());
+        return ImmutableList.sortedCopyOf(bound.dimensions());
     }
 
     /**

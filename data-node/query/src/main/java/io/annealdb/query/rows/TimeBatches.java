@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.annealdb.points.Each;
 import io.annealdb.points.TimeRange;
@@ -86,7 +87,7 @@ public final class TimeBatches implements OrderedRows {
         boolean limited = rowsMax < Long.MAX_VALUE;
         long scans = Each.sum(parts, TimeBatches::scans);
         if (scans <= (limited ? GROUPS_AT_ONCE : SCANS_MAX)
-                || Each.any(parts, part -> part.read().ofSubquery())) {
+                || Iterables.any(parts, part -> part.read().ofSubquery())) {
             return new MergedSeries(parts, order, rowsMax, context);
         }
         // By their places: rows that are equal in all else stand in the order of the parts.

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
@@ -85,11 +86,11 @@ final class CallSelect extends SelectRun {
         if (stored != null) {
             return stored.keys();
         }
-        boolean storedValues = Each.any(bound.calls(), CallSelect::readsStored);
+        boolean storedValues = Iterables.any(bound.calls(), CallSelect::readsStored);
         boolean listed =
                 storedValues
                         || limitsSeries()
-                        || Each.all(bound.calls(), call -> call.column().tag());
+                        || Iterables.all(bound.calls(), call -> call.column().tag());
         SeriesGroups all =
                 listed
                         ? new SeriesGroups(

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
@@ -78,7 +79,7 @@ final class GroupValues {
                 columns.size() == 1
                         && !isOneStream(bound, reads)
                         && groupsAscend == bound.select().ascending()
-                        && Each.all(reads, MeasurementRead::rereadable);
+                        && Iterables.all(reads, MeasurementRead::rereadable);
         if (!possible) {
             return Optional.empty();
         }

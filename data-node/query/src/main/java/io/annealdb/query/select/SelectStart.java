@@ -1,6 +1,6 @@
 package io.annealdb.query.select;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
@@ -175,8 +175,8 @@ public final class SelectStart {
         return statement.sources().size() == 1
                 && statement.sources().get(0) instanceof Source.Measurement measurement
                 && measurement.name() != null
-                && (Each.any(select.dimensions(), SelectStart::isPattern)
-                        || Each.any(select.fields(), field -> isPattern(field.expression())));
+                && (Iterables.any(select.dimensions(), SelectStart::isPattern)
+                        || Iterables.any(select.fields(), field -> isPattern(field.expression())));
     }
 
     private static boolean isPattern(Expr expr) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.SeriesSource;
@@ -78,7 +79,7 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
     }
 
     private static boolean isOnly(String function, Aggregation what) {
-        return Each.all(what.calls(), call -> call.function().equals(function));
+        return Iterables.all(what.calls(), call -> call.function().equals(function));
     }
 
     private static boolean arePickedBefore(

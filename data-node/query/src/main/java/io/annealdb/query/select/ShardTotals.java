@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.Holding;
@@ -81,7 +82,8 @@ final class ShardTotals {
             Question.Totals question,
             GroupTotals out) {
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
-        if (!planned.isEmpty() || several.size() > 1 && Each.any(several, shards::isElsewhere)) {
+        if (!planned.isEmpty()
+                || several.size() > 1 && Iterables.any(several, shards::isElsewhere)) {
             askForLittle(several, question, totals);
         }
         List<ShardSource> large = Each.filter(several, shard -> !totals.containsKey(shard));

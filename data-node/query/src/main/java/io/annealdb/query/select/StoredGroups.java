@@ -1,6 +1,6 @@
 package io.annealdb.query.select;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.StoredColumns;
@@ -63,7 +63,7 @@ final class StoredGroups {
             StoredColumns plain,
             OpenShards shards) {
         // Rows that are read together have one type a column.
-        boolean oneType = Each.none(bound.columns(), ColumnRef::asStored);
+        boolean oneType = !Iterables.any(bound.columns(), ColumnRef::asStored);
         if (oneType && readTogether(reads, several)) {
             Set<GroupKey> wanted = listed == null ? null : listed.keys();
             GroupHeads first =
@@ -88,8 +88,8 @@ final class StoredGroups {
     private boolean readTogether(List<MeasurementRead> reads, boolean several) {
         return rowsMax == Long.MAX_VALUE
                 ? (!bound.dimensions().isEmpty() || several)
-                        && Each.all(reads, MeasurementRead::rereadable)
-                : Each.all(reads, MeasurementRead::shardsCanLimit);
+                        && Iterables.all(reads, MeasurementRead::rereadable)
+                : Iterables.all(reads, MeasurementRead::shardsCanLimit);
     }
 
     /** Empty unless all groups come out of one scan. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
@@ -165,8 +166,8 @@ final class StoredSelect extends SelectRun {
                     bound.calls().isEmpty()
                             && !(fill instanceof Fill.Previous)
                             && !(fill instanceof Fill.Number)
-                            && Each.none(bound.columns(), ColumnRef::asStored)
-                            && Each.all(bound.outputs(), RowExpr.Place.class::isInstance);
+                            && !Iterables.any(bound.columns(), ColumnRef::asStored)
+                            && Iterables.all(bound.outputs(), RowExpr.Place.class::isInstance);
             if (!plain) {
                 return null;
             }

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
@@ -62,8 +63,9 @@ final class TotalBlocks implements Iterator<SeriesBlock> {
         boolean plain =
                 bound.calls().equals(what.calls())
                         && bound.columns().isEmpty()
-                        && Each.none(what.calls(), call -> call.resultType() == FieldType.STRING)
-                        && Each.all(bound.outputs(), RowExpr.Place.class::isInstance);
+                        && !Iterables.any(
+                                what.calls(), call -> call.resultType() == FieldType.STRING)
+                        && Iterables.all(bound.outputs(), RowExpr.Place.class::isInstance);
         boolean filled = select.fill() instanceof Fill.Null;
         boolean known =
                 !showsEmpty(select)

@@ -1,6 +1,6 @@
 package io.annealdb.data.http;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.query.ast.ServerStatement;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Statement;
@@ -133,7 +133,7 @@ final class QueryLine {
      * @throws Refusal if too many wait already
      */
     Turn await(List<? extends Statement> statements) {
-        if (Each.all(statements, QueryLine::isAboutQueries)) {
+        if (Iterables.all(statements, QueryLine::isAboutQueries)) {
             return () -> {};
         }
         if (come.incrementAndGet() > most) {

@@ -1,5 +1,6 @@
 package io.annealdb.data.local;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.NotOwnerException;
@@ -101,7 +102,7 @@ public final class LocalReads implements ShardReads {
         try {
             A answer = question.answer(shards.names(whole, progress));
             // Opening a shard may have shown that it is not whole.
-            return Each.all(whole, this::isWhole)
+            return Iterables.all(whole, this::isWhole)
                     ? Optional.of(new Union<>(whole, answer))
                     : Optional.empty();
         } catch (IOException | UncheckedIOException | DamagedException e) {

@@ -291,7 +291,7 @@ final class ClusterShards {
      * another node: what was acknowledged there is to be seen here.
      */
     private DatabaseInfo withFirstGroups(DatabaseInfo known) {
-        if (Each.any(known.policies(), policy -> !policy.groups().isEmpty())) {
+        if (Iterables.any(known.policies(), policy -> !policy.groups().isEmpty())) {
             return known;
         }
         try {

@@ -1,5 +1,7 @@
 package io.annealdb.data.write;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.write.OwnerProgress.At;
 import io.annealdb.image.Owner;
@@ -48,7 +50,7 @@ final class FanOutOwners {
         this.rows.set(0, rowCount);
         this.order = Comparator.comparing(owner -> isSelf.test(owner.node));
         this.shard = shard;
-        this.all = Each.sorted(Each.map(shard.owners(), this::progress), order);
+        this.all = ImmutableList.sortedCopyOf(order, Each.map(shard.owners(), this::progress));
     }
 
     private OwnerProgress progress(Owner owner) {
@@ -149,11 +151,11 @@ final class FanOutOwners {
     }
 
     boolean settled() {
-        return Each.all(all, OwnerProgress::settled);
+        return Iterables.all(all, OwnerProgress::settled);
     }
 
     boolean over() {
-        return Each.all(all, OwnerProgress::over);
+        return Iterables.all(all, OwnerProgress::over);
     }
 
     private boolean inDoubt() {
@@ -162,7 +164,7 @@ final class FanOutOwners {
 
     /** Whether one has said that it owns the shard no more, or that others have come. */
     boolean outdated() {
-        return othersHaveCome() || Each.any(all, owner -> owner.at() == At.FORMER);
+        return othersHaveCome() || Iterables.any(all, owner -> owner.at() == At.FORMER);
     }
 
     /** Whether there are owners that are not among these. */

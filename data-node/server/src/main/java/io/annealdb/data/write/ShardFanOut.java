@@ -1,5 +1,6 @@
 package io.annealdb.data.write;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.data.write.DurableMisses.Miss;
 import io.annealdb.data.write.DurableMisses.Noted;
@@ -146,7 +147,7 @@ final class ShardFanOut {
         if (phase == Phase.UNDECIDED && !reached()) {
             lookForOwners();
         }
-        boolean waiting = looking || Each.any(owners.all(), this::isAwaited);
+        boolean waiting = looking || Iterables.any(owners.all(), this::isAwaited);
         if (!waiting) {
             cancelTimers();
             owners.dropWhatNobodyTook();
@@ -169,7 +170,7 @@ final class ShardFanOut {
 
     /** Whether only this node's own copy is awaited, and not for long yet. */
     private boolean awaitsOwn() {
-        boolean waits = Each.any(owners.all(), sender::isUnderWayHere);
+        boolean waits = Iterables.any(owners.all(), sender::isUnderWayHere);
         if (waits && patience.isEmpty()) {
             patience = Optional.of(events.later(OWN_PATIENCE, this::goOnWithoutOwn));
         }
@@ -233,7 +234,7 @@ final class ShardFanOut {
         boolean reached = reached();
         boolean hintsAcknowledge =
                 level == Consistency.ANY
-                        && Each.none(owners.all(), o -> o.counts() && o.at() == At.STORED);
+                        && !Iterables.any(owners.all(), o -> o.counts() && o.at() == At.STORED);
         List<Miss> owed =
                 Each.map(
                         Each.filter(owners.all(), owners::mayLack),

@@ -1,7 +1,7 @@
 package io.annealdb.storage.index;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.ByteHash;
-import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
@@ -185,7 +185,7 @@ final class NamePostings implements Names {
     public RoaringBitmap matching(TextPattern pattern) {
         List<Prefix> prefixes = pattern.prefixes();
         IntStream candidates =
-                prefixes.size() < count && Each.all(prefixes, Prefix::whole)
+                prefixes.size() < count && Iterables.all(prefixes, Prefix::whole)
                         ? prefixes.stream().mapToInt(prefix -> find(prefix.text()))
                         : IntStream.range(0, count);
         RoaringBitmap found = new RoaringBitmap();

@@ -1,6 +1,6 @@
 package io.annealdb.storage.shard.read;
 
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterables;
 import io.annealdb.points.SeriesKey;
 import java.util.Map;
 
@@ -23,6 +23,6 @@ final class LanesByMeasurement {
 
     /** Whether the rows that all of them give are always copies. */
     boolean copy() {
-        return Each.all(lanes.values(), ScanLanes::copy);
+        return Iterables.all(lanes.values(), ScanLanes::copy);
     }
 }

@@ -41,7 +41,7 @@ final class CacheRun extends Run {
             return;
         }
         bits[lane] = new long[places.length];
-        values(cache, places, column, bits[lane]);
+        cache.values(places, column, bits[lane]);
         if (shape.type(column) == FieldType.STRING) {
             texts[lane] = cache.texts();
         }
@@ -57,12 +57,6 @@ final class CacheRun extends Run {
     private static void times(RowCache cache, long[] places, long[] into) {
         for (int i = 0; i < places.length; i++) {
             into[i] = cache.time(places[i]);
-        }
-    }
-
-    private static void values(RowCache cache, long[] places, int column, long[] into) {
-        for (int i = 0; i < places.length; i++) {
-            into[i] = cache.value(places[i], column);
         }
     }
 

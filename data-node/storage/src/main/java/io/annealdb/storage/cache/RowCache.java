@@ -8,12 +8,8 @@ import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.merge.StampTable;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -22,7 +18,7 @@ import org.roaringbitmap.RoaringBitmap;
  * Rows in memory, appended only. A row is a stretch of longs in a chunk:
  *
  * <pre>
- *   time │ shape 24, stamp 40 │ place of the series' row before │ values, one a field
+ *   time 64 │ place of the series' row before 40, layout 24 │ stamp 32 │ values: see {@link RowLayout}
  * </pre>
  *
  * <p>Appends happen under the shard's lock. A reader takes {@link #mark()} under that lock and then
@@ -30,7 +26,8 @@ import org.roaringbitmap.RoaringBitmap;
  * number and the offset in it, so places ascend in order of arrival.
  */
 public final class RowCache {
-    static final int HEAD = 3;
+    static final int HEAD_BITS = 2 * Long.SIZE + Integer.SIZE;
+    private static final int LAYOUT_BITS = 24;
     private static final int CHUNK_BITS = 20;
     private static final int FIRST_CHUNK = 32;
     private static final int LAST_CHUNK = 1 << 16;
@@ -40,17 +37,15 @@ public final class RowCache {
 
     private static final int TEXT_BYTES = 24;
 
+    /** With fewer rows a series, a flush and the merges of its file cost mostly by the series. */
+    private static final int FEW_ROWS = 16;
+
     private final AppendOnlyTable<CachedSeries> series = new AppendOnlyTable<>();
 
     /** Of the series when somebody asked last; none ever leaves. */
     private volatile RoaringBitmap ids = new RoaringBitmap();
 
-    private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
-    private final List<Shape> shapes = Collections.synchronizedList(new ArrayList<>());
-
-    /** Which shapes have a string; for the thread that appends. */
-    private boolean[] textIn = new boolean[2];
-
+    private final RowLayouts layouts = new RowLayouts();
     private final StampTable stamps = new StampTable(4);
     private final StampTrail trail = new StampTrail();
     private volatile long[][] chunks = new long[4][];
@@ -60,6 +55,10 @@ public final class RowCache {
     private int used;
     private long rows;
     private long bytes;
+
+    /** What the rows would take more with a long for each value. */
+    private long savedBytes;
+
     private Stamp highest = Stamp.NONE;
 
     /** Of any row; without meaning while there is none. */
@@ -127,12 +126,30 @@ public final class RowCache {
             return;
         }
         trail.add(mark(), highest, batch.minTime(), batch.maxTime());
-        int[] shapeOf = new int[batch.shapeCount()];
-        int[] widths = new int[batch.shapeCount()];
-        for (int i = 0; i < shapeOf.length; i++) {
-            shapeOf[i] = shapeNumber(batch.shapeAt(i));
-            widths[i] = batch.shapeAt(i).size();
+        RowLayout[] layoutOf = new RowLayout[batch.shapeCount()];
+        int columns = 0;
+        for (int i = 0; i < layoutOf.length; i++) {
+            layoutOf[i] = layouts.of(batch.shapeAt(i));
+            columns = Math.max(columns, batch.shapeAt(i).size());
         }
+        int[] stampOf = numberStamps(batch);
+        long[] values = new long[columns];
+        for (int row = 0; row < batch.size(); row++) {
+            int shape = batch.shapeIndex(row);
+            copyValues(batch, row, layoutOf[shape], values);
+            while (!pack(layoutOf[shape], values)) {
+                layoutOf[shape] = layouts.widen(layoutOf[shape], values);
+            }
+            link(
+                    layoutOf[shape],
+                    batch.time(row),
+                    seriesOf[batch.seriesIndex(row)],
+                    stampOf[batch.stampIndex(row)]);
+        }
+        rows += batch.size();
+    }
+
+    private int[] numberStamps(Rows batch) {
         int[] stampOf = new int[batch.stampCount()];
         for (int i = 0; i < stampOf.length; i++) {
             Stamp stamp = batch.stampAt(i);
@@ -144,18 +161,7 @@ public final class RowCache {
                 lowest = stamp;
             }
         }
-        for (int row = 0; row < batch.size(); row++) {
-            CachedSeries to = seriesOf[batch.seriesIndex(row)];
-            int shape = batch.shapeIndex(row);
-            int at = room(HEAD + widths[shape]);
-            if (textIn[shapeOf[shape]]) {
-                copyWithTexts(batch, row, batch.shapeAt(shape), chunks[chunk], at + HEAD);
-            } else {
-                batch.copyBits(row, widths[shape], chunks[chunk], at + HEAD);
-            }
-            append(at, batch.time(row), to, shapeOf[shape], stampOf[batch.stampIndex(row)]);
-        }
-        rows += batch.size();
+        return stampOf;
     }
 
     private CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
@@ -169,56 +175,49 @@ public final class RowCache {
         return known;
     }
 
-    private int shapeNumber(Shape shape) {
-        return shapeNumbers.computeIfAbsent(
-                shape,
-                s -> {
-                    int number = shapes.size();
-                    shapes.add(s);
-                    if (number == textIn.length) {
-                        textIn = Arrays.copyOf(textIn, 2 * number);
-                    }
-                    textIn[number] =
-                            s.columns().stream().anyMatch(c -> c.type() == FieldType.STRING);
-                    return number;
-                });
+    /** With the cache's numbers for strings. */
+    private void copyValues(Rows batch, int row, RowLayout layout, long[] into) {
+        Shape shape = layout.shape();
+        batch.copyBits(row, shape.size(), into, 0);
+        for (int column = 0; layout.hasStrings() && column < shape.size(); column++) {
+            if (shape.type(column) == FieldType.STRING) {
+                into[column] = enter(batch.text(into[column]));
+            }
+        }
     }
 
-    /** Enters a row whose values stand already; with its place as the tail it can be found. */
-    private void append(int at, long time, CachedSeries to, int shapeNumber, int stamp) {
+    /** Writes values after the last row; false if they do not fit into the layout. */
+    private boolean pack(RowLayout layout, long[] values) {
+        if (chunk < 0 || used + layout.longs() > chunks[chunk].length) {
+            addChunk(layout.longs());
+        }
+        return layout.pack(values, chunks[chunk], used);
+    }
+
+    /** Makes a row of the values that were packed; with its place as the tail it can be found. */
+    private void link(RowLayout layout, long time, CachedSeries to, int stamp) {
         long[] target = chunks[chunk];
+        int at = used;
         target[at] = time;
-        target[at + 1] = (long) shapeNumber << 40 | stamp;
-        target[at + 2] = to.tail;
+        target[at + 1] = to.tail << LAYOUT_BITS | layout.number();
+        target[at + 2] |= stamp;
+        used += layout.longs();
+        savedBytes += (long) Long.BYTES * layout.savedLongs();
         to.add(time);
         to.tail = (long) chunk << CHUNK_BITS | at;
     }
 
-    private void copyWithTexts(Rows batch, int row, Shape shape, long[] target, int at) {
-        for (int column = 0; column < shape.size(); column++) {
-            long value = batch.bits(row, column);
-            target[at + column] =
-                    shape.type(column) == FieldType.STRING ? enter(batch.text(value)) : value;
+    private void addChunk(int longsMin) {
+        int grown = chunk < 0 ? FIRST_CHUNK : Math.min(LAST_CHUNK, 2 * chunks[chunk].length);
+        long[] next = new long[Math.max(longsMin, grown)]; // first: the heap may refuse
+        long[][] known = chunks;
+        if (chunk + 1 == known.length) {
+            known = Arrays.copyOf(known, 2 * known.length);
         }
-    }
-
-    /** Makes room in the last chunk, or in a new one; where it begins. */
-    private int room(int longs) {
-        if (chunk < 0 || used + longs > chunks[chunk].length) {
-            int grown = chunk < 0 ? FIRST_CHUNK : Math.min(LAST_CHUNK, 2 * chunks[chunk].length);
-            long[] next = new long[Math.max(longs, grown)]; // first: the heap may refuse
-            long[][] known = chunks;
-            if (chunk + 1 == known.length) {
-                known = Arrays.copyOf(known, 2 * known.length);
-            }
-            known[++chunk] = next;
-            chunks = known;
-            bytes += 8L * known[chunk].length;
-            used = 0;
-        }
-        int at = used;
-        used += longs;
-        return at;
+        known[++chunk] = next;
+        chunks = known;
+        bytes += (long) Long.BYTES * next.length;
+        used = 0;
     }
 
     private long enter(byte[] text) {
@@ -319,15 +318,19 @@ public final class RowCache {
 
     /** Heap taken, not only what is filled. */
     public long bytes() {
-        return bytes + stamps.bytes() + (long) SERIES_BYTES * series.size();
+        return bytes + stamps.bytes() + layouts.heapBytes() + (long) SERIES_BYTES * series.size();
     }
 
     /**
      * What a flush is worth: the rows, and the series that are new to the shard. Other series would
-     * be in the next cache at once; where new ones keep coming, they are most of what grows.
+     * be in the next cache at once; where new ones keep coming, they are most of what grows. Beyond
+     * the first few of a series, rows count as if they were not packed: replaying and querying them
+     * takes as long.
      */
     public long rowBytes() {
-        return bytes + stamps.bytes() + (long) SERIES_BYTES * newSeries;
+        long beyondFew = rows - (long) FEW_ROWS * series.size();
+        long unpacked = beyondFew > 0 ? savedBytes / rows * beyondFew : 0;
+        return bytes() - (long) SERIES_BYTES * (series.size() - newSeries) + unpacked;
     }
 
     public Stamp highestStamp() {
@@ -382,19 +385,34 @@ public final class RowCache {
     }
 
     int shapeNumber(long place) {
-        return (int) (chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 1] >>> 40);
+        int number = layoutNumber(chunks[(int) (place >>> CHUNK_BITS)], offset(place));
+        return layouts.get(number).shapeNumber();
     }
 
     int stampNumber(long place) {
-        return (int) chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 1];
+        return (int) chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 2];
     }
 
     long before(long place) {
-        return chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 2];
+        return chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 1] >> LAYOUT_BITS;
     }
 
-    long value(long place, int column) {
-        return chunks[(int) (place >>> CHUNK_BITS)][offset(place) + HEAD + column];
+    /** Reads a column of some rows of one shape. */
+    void values(long[] places, int column, long[] into) {
+        long[][] known = chunks;
+        RowLayout layout = layouts.get(0);
+        for (int i = 0; i < places.length; i++) {
+            long[] rowsChunk = known[(int) (places[i] >>> CHUNK_BITS)];
+            int at = offset(places[i]);
+            if (layoutNumber(rowsChunk, at) != layout.number()) {
+                layout = layouts.get(layoutNumber(rowsChunk, at));
+            }
+            into[i] = layout.value(rowsChunk, at, column);
+        }
+    }
+
+    private static int layoutNumber(long[] rowsChunk, int at) {
+        return (int) rowsChunk[at + 1] & (1 << LAYOUT_BITS) - 1;
     }
 
     private static int offset(long place) {
@@ -402,7 +420,7 @@ public final class RowCache {
     }
 
     Shape shape(int number) {
-        return shapes.get(number);
+        return layouts.get(number).shape();
     }
 
     byte[][] texts() {

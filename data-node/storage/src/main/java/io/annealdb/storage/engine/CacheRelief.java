@@ -92,7 +92,7 @@ final class CacheRelief {
 
     private void flushWhileAboveLimits() throws IOException {
         List<LocalShard> bySize = new ArrayList<>(shards);
-        bySize.sort(Comparator.comparingLong(LocalShard::cacheBytes).reversed());
+        bySize.sort(Comparator.comparingLong(LocalShard::cacheWeight).reversed());
         FirstFailure failure = new FirstFailure();
         for (LocalShard shard : bySize) {
             if (rowBytes() <= bytesMax / 2 && bytes() <= bytesMax) {

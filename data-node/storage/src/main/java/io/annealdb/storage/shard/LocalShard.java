@@ -335,6 +335,11 @@ public final class LocalShard implements Shard {
         return state.cacheBytes();
     }
 
+    /** The heap of its caches, or what a flush of them is worth if that is more. */
+    public long cacheWeight() {
+        return Math.max(state.cacheBytes(), state.cachedRowBytes());
+    }
+
     public boolean hasUnflushedRows() {
         return state.hasUnflushedRows();
     }

@@ -1,15 +1,23 @@
 package io.annealdb.storage.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
+    private static final SeriesKey KEY = SeriesKey.of("m", Map.of("host", "0"));
+
     /** Writes a row to each series, whose number is that of its host. */
     private static RowCache written(RowCache cache, int from, int to) {
         Rows.Builder rows = Rows.builder();
@@ -20,8 +28,7 @@ class RowCacheTest {
                     new Stamp(1, 1, 1),
                     Map.of("v", new FieldValue.IntegerValue(1)));
         }
-        Rows batch = rows.build();
-        cache.append(batch, cache.prepare(batch, key -> Integer.parseInt(key.tag("host"))));
+        append(cache, rows.build());
         return cache;
     }
 
@@ -33,5 +40,95 @@ class RowCacheTest {
 
         assertThat(same.rowBytes()).isEqualTo(first.rowBytes()).isLessThan(same.bytes());
         assertThat(others.rowBytes()).isEqualTo(others.bytes()).isEqualTo(same.bytes());
+    }
+
+    @Test
+    void valuesOfEveryWidthAreReadAsTheyWereWrittenWhileTheirColumnsWiden() {
+        for (int seed = 0; seed < 50; seed++) {
+            Random random = new Random(seed);
+            Shape shape = shapeOf(random, 1 + random.nextInt(20));
+            RowCache cache = new RowCache();
+            long[][] written = new long[shape.size()][300];
+            for (int from = 0; from < 300; from += 30) {
+                Rows.Builder rows = Rows.builder();
+                for (int row = from; row < from + 30; row++) {
+                    Stamp stamp = new Stamp(row + 1, 1, 1);
+                    rows.row(rows.series(KEY), row, rows.shape(shape), rows.stamp(stamp));
+                    for (int column = 0; column < shape.size(); column++) {
+                        written[column][row] = valueOf(random, shape.type(column), row / 4);
+                        rows.value(written[column][row]);
+                    }
+                }
+                append(cache, rows.build());
+            }
+
+            long[] places = places(cache, 300);
+            for (int column = 0; column < shape.size(); column++) {
+                long[] read = new long[places.length];
+                cache.values(places, column, read);
+                assertThat(read).as("seed %d, column %d", seed, column).isEqualTo(written[column]);
+            }
+            for (int row = 0; row < places.length; row++) {
+                assertThat(cache.time(places[row])).isEqualTo(row);
+                assertThat(cache.stamps().hlc(cache.stampNumber(places[row]))).isEqualTo(row + 1);
+                assertThat(cache.shape(cache.shapeNumber(places[row]))).isEqualTo(shape);
+            }
+        }
+    }
+
+    @Test
+    void smallValuesTakeLessHeapButOnlyFewRowsOfASeriesPutOffItsFlush() {
+        RowCache wide = tenFields(1, 20_000, Long.MAX_VALUE);
+        RowCache small = tenFields(1, 20_000, 100);
+
+        assertThat(small.bytes()).isLessThan(wide.bytes() / 2);
+        assertThat(small.rowBytes()).isCloseTo(wide.rowBytes(), withinPercentage(20));
+        assertThat(tenFields(2_000, 10, 100).rowBytes()).isLessThan(wide.rowBytes() / 2);
+    }
+
+    private static RowCache tenFields(int hosts, int rowsEach, long value) {
+        Map<String, FieldValue> fields = new HashMap<>();
+        for (int field = 0; field < 10; field++) {
+            fields.put("f" + field, new FieldValue.IntegerValue(value));
+        }
+        Rows.Builder rows = Rows.builder();
+        for (int row = 0; row < hosts * rowsEach; row++) {
+            SeriesKey key = SeriesKey.of("m", Map.of("host", String.valueOf(row % hosts)));
+            rows.add(key, row, new Stamp(1, 1, 1), fields);
+        }
+        RowCache cache = new RowCache();
+        append(cache, rows.build());
+        return cache;
+    }
+
+    private static void append(RowCache cache, Rows batch) {
+        cache.append(batch, cache.prepare(batch, key -> Integer.parseInt(key.tag("host"))));
+    }
+
+    private static Shape shapeOf(Random random, int columns) {
+        FieldType[] types = {FieldType.FLOAT, FieldType.INTEGER, FieldType.UNSIGNED};
+        return new Shape(
+                IntStream.range(0, columns)
+                        .mapToObj(i -> new Shape.Column("f" + (10 + i), types[random.nextInt(3)]))
+                        .toList());
+    }
+
+    /** Of at most so many significant bits, often the least or the greatest of these. */
+    private static long valueOf(Random random, FieldType type, int bitsMax) {
+        int unused = Long.SIZE - 1 - random.nextInt(Math.min(Long.SIZE, bitsMax + 1));
+        long[] some = {Long.MIN_VALUE, Long.MAX_VALUE, -1, random.nextLong()};
+        long bits = some[random.nextInt(some.length)] >> unused;
+        return type == FieldType.FLOAT ? bits << unused : bits;
+    }
+
+    private static long[] places(RowCache cache, int rows) {
+        long[] places = new long[rows];
+        long place = cache.held(KEY).tail;
+        for (int row = rows - 1; row >= 0; row--) {
+            places[row] = place;
+            place = cache.before(place);
+        }
+        assertThat(place).isEqualTo(CachedSeries.NO_ROW);
+        return places;
     }
 }

@@ -44,8 +44,8 @@ public final class ShardState {
 
     private volatile long cacheBytes;
 
-    /** The part of it that grows with each row; guarded by the lock. */
-    private long cachedRowBytes;
+    /** See {@link RowCache#rowBytes}; changed under the lock. */
+    private volatile long cachedRowBytes;
 
     private volatile long lastWriteMillis;
 
@@ -372,6 +372,10 @@ public final class ShardState {
     /** Heap that the shard's caches take; takes no lock, since every write of the node asks. */
     public long cacheBytes() {
         return cacheBytes;
+    }
+
+    public long cachedRowBytes() {
+        return cachedRowBytes;
     }
 
     /** Under the lock, after caches changed. */

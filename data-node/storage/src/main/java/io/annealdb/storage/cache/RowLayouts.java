@@ -1,0 +1,45 @@
+package io.annealdb.storage.cache;
+
+import io.annealdb.points.Shape;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The layouts of a cache's rows, by number. A shape has as its number that of its first layout. One
+ * thread at a time adds; any may read those of the rows that it sees.
+ */
+final class RowLayouts {
+    private final Map<Shape, RowLayout> widest = new HashMap<>();
+    private volatile RowLayout[] byNumber = new RowLayout[2];
+    private int count;
+    private long heapBytes;
+
+    /** For the next row of a shape. */
+    RowLayout of(Shape shape) {
+        RowLayout known = widest.get(shape);
+        return known != null ? known : add(RowLayout.narrowest(count, count, shape));
+    }
+
+    /** For a row that does not fit into a layout, and those of its shape that follow. */
+    RowLayout widen(RowLayout narrow, long[] values) {
+        return add(narrow.widened(count, values));
+    }
+
+    private RowLayout add(RowLayout layout) {
+        RowLayout[] known = count < byNumber.length ? byNumber : Arrays.copyOf(byNumber, 2 * count);
+        known[count++] = layout;
+        byNumber = known;
+        widest.put(layout.shape(), layout);
+        heapBytes += layout.heapBytes();
+        return layout;
+    }
+
+    RowLayout get(int number) {
+        return byNumber[number];
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+}

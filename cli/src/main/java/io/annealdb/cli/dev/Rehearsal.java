@@ -3,14 +3,15 @@ package io.annealdb.cli.dev;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.node.NodeLogs;
 import io.annealdb.cli.node.NodeStarter;
+import io.annealdb.data.node.ThreadScheduler;
+import io.annealdb.data.warmup.WarmUp;
 import io.annealdb.wire.FreePorts;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
+import java.net.URL;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +39,37 @@ public final class Rehearsal {
     }
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final int LINES = 20;
+    private static final int FEW_LINES = 20;
+
+    /** Go into a log of the shard's own, and fill the small cache: files are written and merged. */
+    private static final int MANY_LINES = 4_000;
+
+    private static final int LARGE_BATCHES = 10;
+    private static final Map<String, String> SMALL_CACHE =
+            Map.of("data.cache-max-memory-size", "256k");
     private static final Map<String, String> BOTH_MODES = Map.of("tls.mode", "both");
+
+    private static final String WRITE = "/write?db=rehearsal";
+
+    /** Beside those of the warm-up. */
+    private static final List<String> STATEMENTS =
+            List.of(
+                    "SHOW DATABASES",
+                    "SHOW RETENTION POLICIES",
+                    "SHOW TAG KEYS",
+                    "SHOW TAG VALUES WITH KEY = host",
+                    "SELECT count(f), mean(i) FROM m WHERE host = 'h1' AND time < 100s GROUP BY"
+                            + " time(10s), host",
+                    "SELECT non_negative_derivative(max(i), 1s) * 8 FROM m WHERE host =~ /^(h1|h2)$/"
+                            + " AND time < now() - 1h AND time < 100s GROUP BY time(10s) fill(none)",
+                    "SELECT count(f), min(f), percentile(i, 95) FROM m",
+                    "SELECT * FROM m LIMIT 5",
+                    "SELECT last(f) FROM m GROUP BY *");
 
     private final CommandContext context;
     private final DevFolder folder;
     private final DevPlan plan;
     private final Commands commands;
-    private final HttpClient http = HttpClient.newHttpClient();
 
     private Rehearsal(CommandContext context, Path dir, Commands commands) throws IOException {
         this.context = context;
@@ -67,6 +91,9 @@ public final class Rehearsal {
             NodeLogs.byNode(rehearsal.folder.logs(), "meta-1");
             rehearsal.firstStart();
             rehearsal.laterStart();
+            try (ThreadScheduler threads = new ThreadScheduler("rehearsal")) {
+                WarmUp.rehearse(threads, context.clock());
+            }
         } finally {
             remove(dir);
         }
@@ -82,15 +109,16 @@ public final class Rehearsal {
         OptionalInt asKept = OptionalInt.empty();
         DevPlan.Wishes wishes =
                 new DevPlan.Wishes(
-                        OptionalInt.of(2), OptionalInt.of(1), 2, asKept, asKept, Map.of());
+                        OptionalInt.of(2), OptionalInt.of(1), 2, asKept, asKept, SMALL_CACHE);
         return DevPlan.of(folder, wishes, context.random());
     }
 
     private void firstStart() throws IOException {
         try (DevCluster cluster = started(plan)) {
             post("/query", "q=" + encoded("CREATE DATABASE rehearsal"));
-            for (int batch = 0; batch < 3; batch++) {
-                post("/write?db=rehearsal", lines(batch));
+            post(WRITE, lines(0, FEW_LINES));
+            for (int batch = 1; batch <= LARGE_BATCHES; batch++) {
+                post(WRITE, lines(batch, MANY_LINES));
             }
             queries();
         }
@@ -102,7 +130,7 @@ public final class Rehearsal {
         List<DevNode> datas = secured.datas().stream().map(node -> node.with(BOTH_MODES)).toList();
         try (DevCluster cluster = started(new DevPlan(List.of(meta), datas))) {
             queries();
-            post("/write?db=rehearsal", lines(3));
+            post(WRITE, lines(LARGE_BATCHES + 1, FEW_LINES));
             commands.run(meta.address(), folder.certificates());
         }
     }
@@ -115,50 +143,44 @@ public final class Rehearsal {
     }
 
     private void queries() throws IOException {
-        List<String> statements =
-                List.of(
-                        "SHOW DATABASES",
-                        "SHOW TAG VALUES WITH KEY = host",
-                        "SELECT count(f), mean(i) FROM m WHERE host = 'h1' GROUP BY time(10s),"
-                                + " host",
-                        "SELECT * FROM m LIMIT 5",
-                        "SELECT last(f) FROM m GROUP BY *");
-        for (String statement : statements) {
+        for (String statement : STATEMENTS) {
             post("/query", "db=rehearsal&q=" + encoded(statement));
         }
     }
 
     /** A value of each type, for some series. */
-    private static String lines(int batch) {
+    private static String lines(int batch, int count) {
         StringBuilder lines = new StringBuilder();
-        for (int at = 0; at < LINES; at++) {
+        for (int at = 0; at < count; at++) {
             lines.append("m,host=h").append(at % 4);
             lines.append(" f=")
                     .append(at)
                     .append(".5,i=")
                     .append(at)
                     .append("i,s=\"text\",b=true ");
-            lines.append((batch * LINES + at) * 1_000_000_000L).append('\n');
+            lines.append((batch * MANY_LINES + at) * 1_000_000_000L).append('\n');
         }
         return lines.toString();
     }
 
     private void post(String path, String body) throws IOException {
         String form = "application/x-www-form-urlencoded";
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://" + plan.datas().get(0).address() + path))
-                        .timeout(PATIENCE)
-                        .header("Content-Type", path.equals("/query") ? form : "text/plain")
-                        .POST(BodyPublishers.ofString(body))
-                        .build();
+        URL url = URI.create("http://" + plan.datas().get(0).address() + path).toURL();
+        // As the warm-up asks: the classes of another client would be archived for nothing.
+        HttpURLConnection request = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
         try {
-            int status = http.send(request, BodyHandlers.ofString()).statusCode();
+            request.setReadTimeout((int) PATIENCE.toMillis());
+            request.setRequestProperty("Content-Type", path.equals(WRITE) ? "text/plain" : form);
+            request.setRequestProperty("Accept-Encoding", "gzip");
+            request.setDoOutput(true);
+            request.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            int status = request.getResponseCode();
             if (status / 100 != 2) {
                 throw new IOException("POST " + path + " was answered with " + status);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while rehearsing", e);
+            request.getInputStream().readAllBytes();
+        } finally {
+            request.disconnect();
         }
     }
 

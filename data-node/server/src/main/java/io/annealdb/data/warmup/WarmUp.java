@@ -1,5 +1,6 @@
 package io.annealdb.data.warmup;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.time.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
@@ -139,6 +140,17 @@ public final class WarmUp implements Closeable {
         this.scheduler = scheduler;
         this.work = work;
         this.cpuNanos = cpuNanos;
+    }
+
+    /** Asks each statement once, here and of a peer: that loads the classes of a query's way. */
+    public static void rehearse(Scheduler scheduler, InstantSource clock) throws IOException {
+        for (boolean hasPeer : List.of(false, true)) {
+            try (Database database = new Example(scheduler, clock, hasPeer)) {
+                for (String statement : Iterables.concat(SHORT, LONG, BROWSING)) {
+                    database.ask(statement);
+                }
+            }
+        }
     }
 
     public void start() {

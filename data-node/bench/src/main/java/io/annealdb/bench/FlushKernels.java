@@ -15,6 +15,7 @@ import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.disk.FileDirectory;
 import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.SeriesMerge;
@@ -57,6 +58,7 @@ public class FlushKernels {
     boolean floats;
 
     private final RowCache cache = new RowCache();
+    private int numbered;
     private final List<CachedSeries> series = new ArrayList<>();
     private Path folder;
 
@@ -69,7 +71,7 @@ public class FlushKernels {
             Rows parsed =
                     LineProtocol.parse(body, body.length, Precision.NANOSECOND, 0, known).rows();
             Rows rows = parsed.stamped(new Stamp(Stamp.hlcOf(1_000, number), 1, 1));
-            cache.append(rows, cache.prepare(rows, key -> 0));
+            cache.append(rows, cache.prepare(rows, key -> numbered++));
         }
         cache.forEachSeries(series::add);
         series.sort(Comparator.comparing(CachedSeries::key));
@@ -120,7 +122,7 @@ public class FlushKernels {
         CacheRuns held = CacheRuns.gather(cache, of, cache.mark(), Long.MIN_VALUE, Long.MAX_VALUE);
         Shape.Column[] lanes = Lane.union(held.shapes());
         List<Run> runs = new ArrayList<>();
-        held.addRuns(lanes, runs);
+        held.addRuns(lanes, new LaneColumns(), runs);
         merge.start(lanes, runs, List.of(), true, true, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 }

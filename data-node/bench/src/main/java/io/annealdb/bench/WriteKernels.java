@@ -12,6 +12,7 @@ import io.annealdb.storage.log.RowsRecord;
 import io.annealdb.storage.log.SeriesNames;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -87,7 +88,8 @@ public class WriteKernels {
     @Benchmark
     public RowCache appendToCache() {
         RowCache cache = new RowCache();
-        cache.append(rows, cache.prepare(rows, key -> 0));
+        AtomicInteger numbers = new AtomicInteger();
+        cache.append(rows, cache.prepare(rows, key -> numbers.getAndIncrement()));
         return cache;
     }
 }

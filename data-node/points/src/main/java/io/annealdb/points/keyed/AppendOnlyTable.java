@@ -60,18 +60,23 @@ public final class AppendOnlyTable<E> {
 
     /** Adds an element, whatever is there. If the heap refuses, the table stays as it was. */
     public void add(int hash, E element) {
+        reserve();
         int index = size;
-        if (index == elements.length) {
-            elements = Arrays.copyOf(elements, 2 * index);
-        }
-        if (3L * (index + 1) > 2L * slots.length) {
-            slots = doubled(slots);
-        }
         elements[index] = element;
         size = index + 1;
         long[] table = slots;
         long slot = (long) hash << Integer.SIZE | index + 1;
         SLOTS.setRelease(table, freeFor(slot, table), slot);
+    }
+
+    /** Makes room for one more element: the next {@link #add} takes no heap. */
+    public void reserve() {
+        if (size == elements.length) {
+            elements = Arrays.copyOf(elements, 2 * size);
+        }
+        if (3L * (size + 1) > 2L * slots.length) {
+            slots = doubled(slots);
+        }
     }
 
     private static long[] doubled(long[] table) {

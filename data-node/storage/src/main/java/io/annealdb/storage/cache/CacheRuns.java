@@ -4,6 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Shape.Column;
 import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.StampTable;
 import java.util.ArrayList;
@@ -188,6 +189,19 @@ public final class CacheRuns {
         return cache.time(places[first + row]);
     }
 
+    public Shape shape(int row) {
+        return cache.shape(cache.shapeNumber(places[first + row]));
+    }
+
+    /**
+     * Reads the bits of some columns of a row; not of strings.
+     *
+     * @param columns of its shape; negative where none is wanted
+     */
+    public void values(int row, int[] columns, long[] into) {
+        cache.values(places[first + row], columns, into);
+    }
+
     /** Whether any row has a stamp below that of one of the deletes. */
     public boolean anyBelow(List<Delete> deletes) {
         for (Delete delete : deletes) {
@@ -250,9 +264,9 @@ public final class CacheRuns {
     }
 
     /** A run for each shape that feeds one of the lanes. */
-    public void addRuns(Column[] lanes, List<Run> to) {
+    public void addRuns(Column[] lanes, LaneColumns known, List<Run> to) {
         for (int number : shapeNumbers()) {
-            int[] columns = Lane.columnsOf(lanes, cache.shape(number));
+            int[] columns = known.of(lanes, cache.shape(number));
             if (Lane.feeds(columns)) {
                 to.add(run(number, columns));
             }

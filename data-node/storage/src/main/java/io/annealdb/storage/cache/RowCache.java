@@ -33,14 +33,18 @@ public final class RowCache {
     private static final int LAST_CHUNK = 1 << 16;
 
     /** Of a series without its key, which its writer mostly holds as well. */
-    private static final int SERIES_BYTES = 152;
+    private static final int SERIES_BYTES = 128 + 2 * AppendOnlyTable.ELEMENT_BYTES;
 
     private static final int TEXT_BYTES = 24;
+    private static final int SPREAD = 0x9E3779B9;
 
     /** With fewer rows a series, a flush and the merges of its file cost mostly by the series. */
     private static final int FEW_ROWS = 16;
 
     private final AppendOnlyTable<CachedSeries> series = new AppendOnlyTable<>();
+
+    /** The same by {@link #hashOf} their numbers: no key is hashed or compared. */
+    private final AppendOnlyTable<CachedSeries> byId = new AppendOnlyTable<>();
 
     /** Of the series when somebody asked last; none ever leaves. */
     private volatile RoaringBitmap ids = new RoaringBitmap();
@@ -168,6 +172,8 @@ public final class RowCache {
         CachedSeries known = held(key);
         if (known == null) {
             known = new CachedSeries(key, idOf.applyAsInt(key));
+            series.reserve(); // first: if the heap refuses, it is in neither table
+            byId.add(hashOf(known.id()), known);
             series.add(key.hashCode(), known);
             highestId = Math.max(highestId, known.id());
             newSeries += known.id() > highestIdBefore ? 1 : 0;
@@ -276,6 +282,16 @@ public final class RowCache {
         return first == null || first.key().equals(key)
                 ? first
                 : series.find(key.hashCode(), other -> other.key().equals(key));
+    }
+
+    /** The same by the number of the series. */
+    public CachedSeries held(int id) {
+        return byId.first(hashOf(id));
+    }
+
+    /** No two numbers have the same. */
+    private static int hashOf(int id) {
+        return id * SPREAD;
     }
 
     /**
@@ -408,6 +424,19 @@ public final class RowCache {
                 layout = layouts.get(layoutNumber(rowsChunk, at));
             }
             into[i] = layout.value(rowsChunk, at, column);
+        }
+    }
+
+    /**
+     * Reads some columns of a row.
+     *
+     * @param columns negative where none is wanted
+     */
+    void values(long place, int[] columns, long[] into) {
+        long[] rowsChunk = chunks[(int) (place >>> CHUNK_BITS)];
+        RowLayout layout = layouts.get(layoutNumber(rowsChunk, offset(place)));
+        for (int i = 0; i < columns.length; i++) {
+            into[i] = columns[i] < 0 ? 0 : layout.value(rowsChunk, offset(place), columns[i]);
         }
     }
 

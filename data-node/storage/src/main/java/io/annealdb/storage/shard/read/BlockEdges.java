@@ -1,14 +1,13 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.Shape;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.shard.state.Snapshot;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Finds the first or the last row of series without reading a block: the statistics of a block have
@@ -22,10 +21,7 @@ final class BlockEdges {
     private final SeriesReader.Wanted wanted;
     private final SeriesReader reader;
 
-    /** By shape as a file holds it: which columns feed the lanes. */
-    private final Map<Shape, int[]> columns = new IdentityHashMap<>();
-
-    private ScanLanes columnsOf;
+    private final LaneColumns columns = new LaneColumns();
     private long[] values = {}; // by lane
 
     /**
@@ -51,10 +47,59 @@ final class BlockEdges {
 
     /** The last row where it is in a cache, without a look at those before it. */
     private SeriesColumns newestCached(Candidate series, ScanLanes lanes) {
-        long newest = snapshot.newestCached(series.key(), series.id());
-        if (newest < wanted.from() || newest > wanted.to()) {
+        long newest = Long.MIN_VALUE;
+        Snapshot.Part only = null; // the one cache that reaches so far
+        for (Snapshot.Part part : caches) {
+            CachedSeries held = part.held(series.id());
+            if (held != null && held.maxTime() >= newest) {
+                only = held.maxTime() > newest ? part : null;
+                newest = held.maxTime();
+            }
+        }
+        long inFiles = newestInFiles();
+        if (newest < Math.max(inFiles, wanted.from()) || newest > wanted.to()) {
             return null;
         }
+        SeriesColumns row =
+                only != null && newest > inFiles ? onlyRow(series, lanes, only, newest) : null;
+        return row != null ? row : merged(series, lanes, newest);
+    }
+
+    private long newestInFiles() {
+        long newest = Long.MIN_VALUE;
+        for (int each = 0; each < snapshot.files().size(); each++) {
+            BlockFile blocks = snapshot.files().get(each).file();
+            for (int block = places.firstBlock(each); block < places.endBlock(each); block++) {
+                newest = Math.max(newest, blocks.maxTime(block));
+            }
+        }
+        return newest;
+    }
+
+    /** Null unless a cache has one row of that time, which needs no merge. */
+    private SeriesColumns onlyRow(
+            Candidate series, ScanLanes lanes, Snapshot.Part part, long time) {
+        CacheRuns rows =
+                CacheRuns.gather(part.cache(), part.held(series.id()), part.mark(), time, time);
+        if (rows.rows() != 1 || !snapshot.deletesFor(series.key(), time, time).isEmpty()) {
+            return null;
+        }
+        int[] fed = columns.of(lanes.lanes, rows.shape(0));
+        if (!Lane.feeds(fed)) {
+            return null;
+        }
+        rows.values(0, fed, valuesOf(lanes));
+        return lanes.row(series.key(), time, fed, values);
+    }
+
+    private long[] valuesOf(ScanLanes lanes) {
+        if (values.length < lanes.lanes.length) {
+            values = new long[lanes.lanes.length];
+        }
+        return values;
+    }
+
+    private SeriesColumns merged(Candidate series, ScanLanes lanes, long newest) {
         reader.start(
                 lanes.lanes,
                 series.key(),
@@ -99,7 +144,7 @@ final class BlockEdges {
             return false;
         }
         for (Snapshot.Part part : caches) {
-            CachedSeries held = part.held(series.key());
+            CachedSeries held = part.held(series.id());
             if (held != null && key(held.minTime(), held.maxTime()) <= key) {
                 return false;
             }
@@ -109,18 +154,11 @@ final class BlockEdges {
     }
 
     private SeriesColumns row(Candidate series, ScanLanes lanes, BlockFile file, int block) {
-        if (columnsOf != lanes) {
-            columnsOf = lanes;
-            columns.clear();
-            values = new long[lanes.lanes.length];
-        }
-        int[] fed =
-                columns.computeIfAbsent(
-                        file.shape(block), shape -> Lane.columnsOf(lanes.lanes, shape));
+        int[] fed = columns.of(lanes.lanes, file.shape(block));
         if (!Lane.feeds(fed)) {
             return null;
         }
-        file.edge(block, fed, wanted.ascending(), values);
+        file.edge(block, fed, wanted.ascending(), valuesOf(lanes));
         long time = wanted.ascending() ? file.minTime(block) : file.maxTime(block);
         return lanes.row(series.key(), time, fed, values);
     }

@@ -181,7 +181,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     private boolean inCache(Candidate series) {
         for (Snapshot.Part part : snapshot.caches()) {
-            CachedSeries held = part.held(series.key());
+            CachedSeries held = part.held(series.id());
             if (held != null && CacheRuns.any(part.cache(), held, part.mark())) {
                 return true;
             }
@@ -275,7 +275,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private ScanCost inCaches(Candidate series, long minTime, long maxTime) {
         long rows = 0;
         for (Snapshot.Part part : snapshot.caches()) {
-            CachedSeries held = part.held(series.key());
+            CachedSeries held = part.held(series.id());
             if (held != null) {
                 rows += CacheRuns.count(part.cache(), held, part.mark(), minTime, maxTime);
             }

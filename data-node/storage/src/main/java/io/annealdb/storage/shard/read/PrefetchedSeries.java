@@ -40,7 +40,7 @@ final class PrefetchedSeries {
             Snapshot.Part part, List<Candidate> some, SeriesReader.Wanted wanted) {
         List<CachedSeries> held = new ArrayList<>(some.size());
         for (Candidate series : some) {
-            CachedSeries cached = part.held(series.key());
+            CachedSeries cached = part.held(series.id());
             if (cached != null
                     && cached.minTime() < cached.maxTime()
                     && cached.minTime() <= wanted.to()) {

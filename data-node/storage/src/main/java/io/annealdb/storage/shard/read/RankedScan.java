@@ -147,7 +147,7 @@ final class RankedScan {
             }
         }
         for (Snapshot.Part cache : caches) {
-            CachedSeries held = cache.held(series.key());
+            CachedSeries held = cache.held(series.id());
             if (held != null && overlaps(held.minTime(), held.maxTime())) {
                 min = Math.min(min, held.minTime());
                 max = Math.max(max, held.maxTime());

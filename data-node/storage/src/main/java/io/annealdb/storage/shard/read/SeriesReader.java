@@ -10,16 +10,15 @@ import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.SeriesMerge;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Merges one series after the other out of a snapshot. For one thread. */
@@ -33,10 +32,7 @@ public final class SeriesReader {
     private final SeriesMerge merge = new SeriesMerge(rows);
     private final LaneUnions unions = new LaneUnions();
 
-    /** By shape as a file holds it: files have equal ones of their own, whose columns are many. */
-    private final Map<Shape, int[]> columns = new IdentityHashMap<>();
-
-    private Shape.Column[] columnsOf;
+    private final LaneColumns columns = new LaneColumns();
 
     /** For a view or a digest. */
     public SeriesReader(Snapshot snapshot) {
@@ -100,7 +96,7 @@ public final class SeriesReader {
     }
 
     public void startAll(SeriesKey key, int id, Wanted wanted, List<Delete> deletes) {
-        startAll(id, cached(key, wanted), wanted, deletes);
+        startAll(id, cached(id, wanted), wanted, deletes);
     }
 
     /** The same with some rows of caches in place of all. */
@@ -131,7 +127,7 @@ public final class SeriesReader {
             Wanted wanted,
             SeriesMerge.Shortcut shortcut) {
         List<Delete> deletes = snapshot.deletesFor(key, wanted.from(), wanted.to());
-        start(lanes, id, cached(key, wanted), deletes, wanted, shortcut);
+        start(lanes, id, cached(id, wanted), deletes, wanted, shortcut);
     }
 
     /**
@@ -157,25 +153,12 @@ public final class SeriesReader {
         if (holder == null
                 || holder.file().minTime(only) < wanted.from()
                 || holder.file().maxTime(only) > wanted.to()
-                || mayBeCached(key, wanted)
+                || mayBeCached(id, wanted)
                 || !snapshot.deletesFor(key, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
-        int[] fed = columnsOf(lanes, holder.file().shape(only));
+        int[] fed = columns.of(lanes, holder.file().shape(only));
         return Lane.feeds(fed) ? holder.run(only, fed) : null;
-    }
-
-    private int[] columnsOf(Shape.Column[] lanes, Shape shape) {
-        if (columnsOf != lanes) {
-            columnsOf = lanes;
-            columns.clear();
-        }
-        int[] known = columns.get(shape);
-        if (known == null) {
-            known = Lane.columnsOf(lanes, shape);
-            columns.put(shape, known);
-        }
-        return known;
     }
 
     private void start(
@@ -192,7 +175,7 @@ public final class SeriesReader {
             addBlocks(file, lanes, wanted, runs);
         }
         for (int i = 0; i < cached.size(); i++) {
-            cached.get(i).addRuns(lanes, runs);
+            cached.get(i).addRuns(lanes, columns, runs);
         }
         merge.start(
                 lanes,
@@ -210,7 +193,7 @@ public final class SeriesReader {
         int end = places.endBlock(file);
         for (int block = places.firstBlock(file); block < end; block++) {
             if (within(reader.file(), block, wanted)) {
-                int[] fed = columnsOf(lanes, reader.file().shape(block));
+                int[] fed = columns.of(lanes, reader.file().shape(block));
                 if (Lane.feeds(fed)) {
                     runs.add(reader.run(block, fed));
                 }
@@ -222,9 +205,9 @@ public final class SeriesReader {
         return file.minTime(block) <= wanted.to() && wanted.from() <= file.maxTime(block);
     }
 
-    private boolean mayBeCached(SeriesKey key, Wanted wanted) {
+    private boolean mayBeCached(int id, Wanted wanted) {
         for (Snapshot.Part part : caches) {
-            CachedSeries series = part.held(key);
+            CachedSeries series = part.held(id);
             if (series != null
                     && series.minTime() <= wanted.to()
                     && wanted.from() <= series.maxTime()) {
@@ -234,10 +217,10 @@ public final class SeriesReader {
         return false;
     }
 
-    private List<CacheRuns> cached(SeriesKey key, Wanted wanted) {
+    private List<CacheRuns> cached(int id, Wanted wanted) {
         List<CacheRuns> found = List.of();
         for (Snapshot.Part part : caches) {
-            CachedSeries series = part.held(key);
+            CachedSeries series = part.held(id);
             if (series != null) {
                 CacheRuns runs =
                         CacheRuns.gather(

@@ -2,7 +2,6 @@ package io.annealdb.storage.shard.state;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import java.io.Closeable;
@@ -51,6 +50,11 @@ public record Snapshot(
         public CachedSeries held(SeriesKey key) {
             return mark == 0 ? null : cache.held(key);
         }
+
+        /** By the number of the series, which is faster. */
+        public CachedSeries held(int id) {
+            return mark == 0 ? null : cache.held(id);
+        }
     }
 
     public boolean hasCachedRows() {
@@ -85,29 +89,6 @@ public record Snapshot(
             ids.or(part.cache().ids());
         }
         return ids;
-    }
-
-    /**
-     * The newest time that a cache has of a series, if no file has a later one; else {@link
-     * Long#MIN_VALUE}. There need not be a visible row.
-     */
-    public long newestCached(SeriesKey series, int id) {
-        long newest = Long.MIN_VALUE;
-        for (Part part : caches()) {
-            CachedSeries held = part.held(series);
-            newest = held == null ? newest : Math.max(newest, held.maxTime());
-        }
-        for (ShardFile file : files) {
-            BlockFile blocks = file.file();
-            int first = blocks.firstBlock(id);
-            int end = first < 0 ? first : blocks.endBlock(id);
-            for (int block = first; block < end; block++) {
-                if (blocks.maxTime(block) > newest) {
-                    return Long.MIN_VALUE;
-                }
-            }
-        }
-        return newest;
     }
 
     /** The deletes that may hide something of a series in a stretch of time. */

@@ -125,7 +125,8 @@ final class DevCommand implements Callable<Integer> {
     }
 
     private DevPlan plan(DevFolder folder, DevPlan.Wishes wishes) throws IOException {
-        DevPlan plan = DevPlan.of(folder, wishes, context.random());
+        DevPlan planned = DevPlan.of(folder, wishes, context.random());
+        DevPlan plan = processes ? planned : planned.inOneHeap();
         return secure || DevCertificates.areIn(folder)
                 ? DevCertificates.secured(plan, folder, context)
                 : plan;

@@ -28,8 +28,10 @@ public record DevPlan(List<DevNode> metas, List<DevNode> datas) {
     private static final int META_PORT_DEFAULT = 8091;
     private static final int PORT_MAX = 65_535;
 
-    /** Several nodes share one machine, and often one heap. */
-    private static final String CACHE_BYTES_MAX = "64m";
+    private static final String CACHE_KEY = "data.cache-max-memory-size";
+
+    /** Of a heap, for the caches of all nodes in it. */
+    private static final int CACHE_PERCENT = 25;
 
     public DevPlan {
         metas = List.copyOf(metas);
@@ -76,6 +78,21 @@ public record DevPlan(List<DevNode> metas, List<DevNode> datas) {
     public Optional<Path> certificates() {
         return Optional.ofNullable(metas.get(0).settings().get("tls.certificate"))
                 .map(file -> Path.of(file).getParent());
+    }
+
+    /** The same nodes in one process: those without a size of their cache share a part of it. */
+    public DevPlan inOneHeap() {
+        Map<String, String> share =
+                Map.of(CACHE_KEY, Math.max(1, CACHE_PERCENT / datas.size()) + "%");
+        return new DevPlan(
+                metas,
+                datas.stream()
+                        .map(
+                                node ->
+                                        node.settings().containsKey(CACHE_KEY)
+                                                ? node
+                                                : node.with(share))
+                        .toList());
     }
 
     public List<DevNode> all() {
@@ -199,9 +216,7 @@ public record DevPlan(List<DevNode> metas, List<DevNode> datas) {
             settings.put("gossip.bind-address", address(ports, name, "gossip"));
             settings.put("http.bind-address", http);
             settings.put("data.dir", folder.node(name).toString());
-            if (count > 1) {
-                settings.put("data.cache-max-memory-size", CACHE_BYTES_MAX);
-            }
+
             settings.put("meta.servers", servers);
             // Nothing is written here but what whoever tries the cluster writes.
             settings.put("monitor.store-enabled", "false");

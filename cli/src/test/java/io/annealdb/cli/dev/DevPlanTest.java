@@ -36,6 +36,17 @@ class DevPlanTest {
     }
 
     @Test
+    void nodesInOneHeapShareTheRoomForCachesUnlessASizeIsSet() throws IOException {
+        String key = "data.cache-max-memory-size";
+        DevPlan usual = plan(wishes(3, 1, 18_086, 18_091, Map.of()));
+        DevPlan sized = plan(wishes(3, 1, 18_086, 18_091, Map.of(key, "1g")));
+
+        assertThat(usual.datas().get(2).settings()).doesNotContainKey(key);
+        assertThat(usual.inOneHeap().datas().get(2).settings()).containsEntry(key, "8%");
+        assertThat(sized.inOneHeap().datas().get(2).settings()).containsEntry(key, "1g");
+    }
+
+    @Test
     void aLaterStartCarriesOn() throws IOException {
         DevPlan before = plan(wishes(2, 3, 18_086, 18_091, Map.of()));
         assertThat(plan(nothing())).isEqualTo(before);

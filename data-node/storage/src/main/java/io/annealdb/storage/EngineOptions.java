@@ -1,12 +1,13 @@
 package io.annealdb.storage;
 
+import com.google.common.primitives.Longs;
 import java.time.Duration;
 
 /**
  * The engine's settings.
  *
  * @param cacheBytesMax heap for rows of all shards that are not in block files yet; flushes begin
- *     when rows fill half of it, and above it a writer flushes before it returns
+ *     when rows fill half of it at the latest, and above it a writer flushes before it returns
  * @param logSegmentBytes size at which a segment of a shard's log gives way to the next
  * @param rowsPerBlock most rows of a block
  * @param seriesTableBytesMax heap of the table of stored series that were asked for, a database
@@ -44,6 +45,13 @@ public record EngineOptions(
     private static final long MERGE_BYTES_MAX = 2L << 30;
 
     private static final int SUBCELLS_SHARE = 4;
+    private static final int CACHE_SHARE = 4;
+
+    /** After each flush the table is asked for every series that is written. */
+    private static final int TABLE_SHARE = 16;
+
+    private static final long TABLE_BYTES_MIN = 32L << 20;
+    private static final long TABLE_BYTES_MAX = 256L << 20;
 
     public EngineOptions {
         if (cacheBytesMax < 1
@@ -84,14 +92,15 @@ public record EngineOptions(
 
     /** What a node runs with. */
     public static EngineOptions defaults() {
+        long heap = Runtime.getRuntime().maxMemory();
         return new EngineOptions(
-                96L << 20,
+                heap / CACHE_SHARE,
                 16L << 20,
                 1024,
-                32L << 20,
+                Longs.constrainToRange(heap / TABLE_SHARE, TABLE_BYTES_MIN, TABLE_BYTES_MAX),
                 200_000,
                 8,
-                Math.min(Runtime.getRuntime().maxMemory() / HEAP_SHARE, MERGE_BYTES_MAX),
+                Math.min(heap / HEAP_SHARE, MERGE_BYTES_MAX),
                 Duration.ZERO,
                 Duration.ofMinutes(10),
                 Duration.ofHours(4),

@@ -40,9 +40,9 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 public final class HttpServer implements AutoCloseable {
     private static final Set<String> POST = Set.of("POST");
 
-    /** Some 150,000 series with ten tags each, or fewer where the heap is small. */
+    /** In a heap of 2 GB, half a million series with five tags each. */
     private static final long KNOWN_SERIES_BYTES_MAX =
-            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32);
+            Math.min(512L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** Queries come in URLs, long ones too. */
     private static final int HEADER_BYTES_MAX = 1 << 20;

@@ -196,7 +196,7 @@ public record DataNodeConfig(
                         values.text("node.http-advertise-address")),
                 new Data(
                         Path.of(values.text("data.dir")),
-                        values.bytes("data.cache-max-memory-size"),
+                        values.heapBytes("data.cache-max-memory-size"),
                         values.duration("data.wal-fsync-delay"),
                         values.duration("data.compact-full-write-cold-duration"),
                         new StorageLimits(

@@ -63,10 +63,10 @@ public final class DataNodeKeys {
                     key(
                             "data",
                             "cache-max-memory-size",
-                            ValueKind.BYTES,
-                            "96m",
-                            "Heap for rows that are not in block files yet; flushes begin at half"
-                                    + " of it."),
+                            ValueKind.HEAP_BYTES,
+                            "25%",
+                            "Heap for rows that are not in block files yet, and their series, a"
+                                    + " size or a share; flushes begin at half of it at the latest."),
                     key(
                             "data",
                             "wal-fsync-delay",

@@ -32,14 +32,14 @@ public final class RowCache {
     private static final int FIRST_CHUNK = 32;
     private static final int LAST_CHUNK = 1 << 16;
 
-    /** Of a series without its key, which its writer mostly holds as well. */
+    /** Of a series, without the bytes of its key. */
     private static final int SERIES_BYTES = 128 + 2 * AppendOnlyTable.ELEMENT_BYTES;
 
     private static final int TEXT_BYTES = 24;
     private static final int SPREAD = 0x9E3779B9;
 
-    /** With fewer rows a series, a flush and the merges of its file cost mostly by the series. */
-    private static final int FEW_ROWS = 16;
+    /** With less of each series, a flush and the merges of its file cost mostly by the series. */
+    private static final int FEW_ROWS_BYTES = 320;
 
     private final AppendOnlyTable<CachedSeries> series = new AppendOnlyTable<>();
 
@@ -59,6 +59,7 @@ public final class RowCache {
     private int used;
     private long rows;
     private long bytes;
+    private long keyBytes;
 
     /** What the rows would take more with a long for each value. */
     private long savedBytes;
@@ -71,7 +72,7 @@ public final class RowCache {
     /** Mark up to which a digest has counted; guarded by the digest. */
     private long digestedMark = -1;
 
-    /** The highest number of a series in the shard's earlier caches; the greatest if none. */
+    /** The highest number of a series in the shard's earlier caches; -1 if none. */
     private final int highestIdBefore;
 
     private int highestId = -1;
@@ -80,7 +81,7 @@ public final class RowCache {
     private int newSeries;
 
     public RowCache() {
-        this(Integer.MAX_VALUE);
+        this(-1);
     }
 
     private RowCache(int highestIdBefore) {
@@ -89,10 +90,7 @@ public final class RowCache {
 
     /** An empty cache to take the place of this one. */
     public RowCache successor() {
-        return new RowCache(
-                highestIdBefore == Integer.MAX_VALUE
-                        ? highestId
-                        : Math.max(highestIdBefore, highestId));
+        return new RowCache(Math.max(highestIdBefore, highestId));
     }
 
     /** What the cache holds of each series of a batch, null where nothing; for any thread. */
@@ -175,6 +173,7 @@ public final class RowCache {
             series.reserve(); // first: if the heap refuses, it is in neither table
             byId.add(hashOf(known.id()), known);
             series.add(key.hashCode(), known);
+            keyBytes += key.bytes().length;
             highestId = Math.max(highestId, known.id());
             newSeries += known.id() > highestIdBefore ? 1 : 0;
         }
@@ -332,21 +331,15 @@ public final class RowCache {
         return rows;
     }
 
-    /** Heap taken, not only what is filled. */
-    public long bytes() {
-        return bytes + stamps.bytes() + layouts.heapBytes() + (long) SERIES_BYTES * series.size();
-    }
-
-    /**
-     * What a flush is worth: the rows, and the series that are new to the shard. Other series would
-     * be in the next cache at once; where new ones keep coming, they are most of what grows. Beyond
-     * the first few of a series, rows count as if they were not packed: replaying and querying them
-     * takes as long.
-     */
-    public long rowBytes() {
-        long beyondFew = rows - (long) FEW_ROWS * series.size();
-        long unpacked = beyondFew > 0 ? savedBytes / rows * beyondFew : 0;
-        return bytes() - (long) SERIES_BYTES * (series.size() - newSeries) + unpacked;
+    public CacheSize size() {
+        long ofRows = bytes + stamps.bytes() + layouts.heapBytes();
+        long ofNewSeries = (long) SERIES_BYTES * newSeries;
+        long beyondFew = Math.max(0, ofRows - (long) FEW_ROWS_BYTES * series.size());
+        double unpacking = beyondFew == 0 ? 0 : 1 + (double) savedBytes / ofRows;
+        return new CacheSize(
+                ofRows + (long) SERIES_BYTES * series.size() + keyBytes,
+                ofRows + ofNewSeries,
+                (long) (beyondFew * unpacking) + ofNewSeries);
     }
 
     public Stamp highestStamp() {

@@ -1,12 +1,15 @@
 package io.annealdb.storage.engine;
 
+import com.google.common.collect.Maps;
 import io.annealdb.points.time.Scheduler;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.LocalShard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -18,6 +21,12 @@ import org.slf4j.LoggerFactory;
 final class CacheRelief {
     private static final Logger LOG = LoggerFactory.getLogger(CacheRelief.class);
 
+    /** More makes a start after a crash slow, and queries of the newest rows. */
+    private static final long BACKLOG_BYTES_MAX = 48L << 20;
+
+    /** Where a flush frees less than this part of the limit, the series are too many for it. */
+    private static final int CROWDED_SHARE = 4;
+
     private final OpenShards shards;
     private final long bytesMax;
     private final Scheduler scheduler;
@@ -25,6 +34,8 @@ final class CacheRelief {
 
     /** Held while shards are flushed: whoever waits for it looks at the limits again. */
     private final Lock relieving = new ReentrantLock();
+
+    private boolean warned; // guarded by the lock
 
     private volatile boolean planned;
     private volatile boolean stopped;
@@ -41,23 +52,24 @@ final class CacheRelief {
 
     /** What the caches hold, series included. */
     long bytes() {
-        return shards.cacheBytes();
+        return shards.caches().heap();
     }
 
-    private long rowBytes() {
-        return shards.cachedRowBytes();
+    private boolean isDue(CacheSize size) {
+        return size.freed() > bytesMax / 2
+                || size.backlog() > Math.min(bytesMax / 2, BACKLOG_BYTES_MAX);
     }
 
     /**
-     * Plans a flush when rows and new series fill half of the limit. Series that keep being written
-     * do not count: else many would be flushed every few rows. Above all of the limit it flushes
-     * here and now. If that fails, what was taken stays acknowledged, and the gate refuses what
-     * comes next.
+     * Plans a flush when there is a backlog, or rows and new series fill half of the limit. Series
+     * that keep being written do not count: else many would be flushed every few rows. Above all of
+     * the limit it flushes here and now. If that fails, what was taken stays acknowledged, and the
+     * gate refuses what comes next.
      */
     void grown() {
         if (bytes() > bytesMax) {
             flushAsPlanned();
-        } else if (!planned && !stopped && rowBytes() > bytesMax / 2) {
+        } else if (!planned && !stopped && isDue(shards.caches())) {
             planned = true;
             scheduler.execute(this::flushAsPlanned);
         }
@@ -77,7 +89,7 @@ final class CacheRelief {
     }
 
     /**
-     * Flushes shards, the largest cache first, until half of the limit is free.
+     * Flushes shards, the largest cache first, until no flush is due.
      *
      * @throws IOException at the end, if one could not be flushed: that keeps no other from it
      */
@@ -91,16 +103,30 @@ final class CacheRelief {
     }
 
     private void flushWhileAboveLimits() throws IOException {
-        List<LocalShard> bySize = new ArrayList<>(shards);
-        bySize.sort(Comparator.comparingLong(LocalShard::cacheWeight).reversed());
+        warnIfCrowded(shards.caches());
+        Map<LocalShard, Long> weights = Maps.toMap(shards, shard -> shard.cacheSize().weight());
+        List<LocalShard> bySize = new ArrayList<>(weights.keySet());
+        bySize.sort(Comparator.comparing(weights::get, Comparator.reverseOrder()));
         FirstFailure failure = new FirstFailure();
         for (LocalShard shard : bySize) {
-            if (rowBytes() <= bytesMax / 2 && bytes() <= bytesMax) {
+            if (!isDue(shards.caches()) && bytes() <= bytesMax) {
                 break;
             }
             failure.of(shard::flush);
         }
         failure.rethrow();
+    }
+
+    private void warnIfCrowded(CacheSize size) {
+        if (!warned && size.heap() > bytesMax && size.freed() < bytesMax / CROWDED_SHARE) {
+            warned = true;
+            LOG.warn(
+                    "The series that are written take {} of the {} bytes of [data]"
+                            + " cache-max-memory-size, so each flush has few of their rows, and"
+                            + " writes wait for it. Raise that setting, or the heap.",
+                    size.heap() - size.freed(),
+                    bytesMax);
+        }
     }
 
     /** Begins no flush any more. */

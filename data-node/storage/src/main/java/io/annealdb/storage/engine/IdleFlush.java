@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class IdleFlush {
     private static final Logger LOG = LoggerFactory.getLogger(IdleFlush.class);
 
-    /** Weight of a cache that makes a file worth having. */
+    /** Backlog of a cache that makes a file worth having: a row of many series is none. */
     static final long FILE_BYTES_MIN = 8L << 20;
 
     /** Longer than agents wait between two batches: they mostly send every ten seconds. */
@@ -60,7 +60,7 @@ final class IdleFlush {
         for (LocalShard shard : shards) {
             long paused = clock.millis() - shard.lastWriteMillis();
             boolean idle = paused >= pause.toMillis();
-            boolean full = shard.cacheWeight() >= FILE_BYTES_MIN;
+            boolean full = shard.cacheSize().backlog() >= FILE_BYTES_MIN;
             try {
                 if ((idle || full && paused >= SHORT_PAUSE.toMillis())
                         && shard.hasUnflushedRows()) {

@@ -1,18 +1,18 @@
 package io.annealdb.storage.engine;
 
 import io.annealdb.points.ShardId;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.LocalShard;
 import java.util.AbstractCollection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The shards that are open now, and what their caches take together. For any thread. */
 final class OpenShards extends AbstractCollection<LocalShard> {
     private final Map<ShardId, LocalShard> shards = new ConcurrentSkipListMap<>();
-    private final AtomicLong cacheBytes = new AtomicLong();
-    private final AtomicLong cachedRowBytes = new AtomicLong();
+    private final AtomicReference<CacheSize> caches = new AtomicReference<>(CacheSize.NONE);
 
     @Override
     public boolean add(LocalShard shard) {
@@ -35,17 +35,11 @@ final class OpenShards extends AbstractCollection<LocalShard> {
         return shards.size();
     }
 
-    void cached(long moreBytes, long moreRowBytes) {
-        cacheBytes.addAndGet(moreBytes);
-        cachedRowBytes.addAndGet(moreRowBytes);
+    void cached(CacheSize more) {
+        caches.accumulateAndGet(more, CacheSize::plus);
     }
 
-    long cacheBytes() {
-        return cacheBytes.get();
-    }
-
-    /** The part that grows with each row. */
-    long cachedRowBytes() {
-        return cachedRowBytes.get();
+    CacheSize caches() {
+        return caches.get();
     }
 }

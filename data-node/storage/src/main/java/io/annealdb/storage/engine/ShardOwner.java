@@ -4,6 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.shard.ShardOpening;
@@ -59,8 +60,8 @@ final class ShardOwner implements ShardServices.Owner {
     }
 
     @Override
-    public void cached(long moreBytes, long moreRowBytes) {
-        open.cached(moreBytes, moreRowBytes);
+    public void cached(CacheSize more) {
+        open.cached(more);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.read.LocalPins;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.read.ShardDigest;
@@ -331,13 +332,8 @@ public final class LocalShard implements Shard {
     }
 
     /** Heap that the shard's caches take; takes no lock. */
-    public long cacheBytes() {
-        return state.cacheBytes();
-    }
-
-    /** The heap of its caches, or what a flush of them is worth if that is more. */
-    public long cacheWeight() {
-        return Math.max(state.cacheBytes(), state.cachedRowBytes());
+    public CacheSize cacheSize() {
+        return state.cacheSize();
     }
 
     public boolean hasUnflushedRows() {

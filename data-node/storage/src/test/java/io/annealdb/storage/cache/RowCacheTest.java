@@ -38,8 +38,11 @@ class RowCacheTest {
         RowCache same = written(first.successor().successor(), 0, 100);
         RowCache others = written(same.successor(), 100, 200);
 
-        assertThat(same.rowBytes()).isEqualTo(first.rowBytes()).isLessThan(same.bytes());
-        assertThat(others.rowBytes()).isEqualTo(others.bytes()).isEqualTo(same.bytes());
+        assertThat(same.size().heap()).isEqualTo(first.size().heap());
+        assertThat(same.size().freed()).isLessThan(first.size().freed());
+        assertThat(same.size().backlog()).isZero();
+        assertThat(others.size().freed()).isEqualTo(first.size().freed());
+        assertThat(others.size().backlog()).isEqualTo(first.size().backlog()).isPositive();
     }
 
     @Test
@@ -81,9 +84,9 @@ class RowCacheTest {
         RowCache wide = tenFields(1, 20_000, Long.MAX_VALUE);
         RowCache small = tenFields(1, 20_000, 100);
 
-        assertThat(small.bytes()).isLessThan(wide.bytes() / 2);
-        assertThat(small.rowBytes()).isCloseTo(wide.rowBytes(), withinPercentage(20));
-        assertThat(tenFields(2_000, 10, 100).rowBytes()).isLessThan(wide.rowBytes() / 2);
+        assertThat(small.size().heap()).isLessThan(wide.size().heap() / 2);
+        assertThat(small.size().backlog()).isCloseTo(wide.size().backlog(), withinPercentage(20));
+        assertThat(tenFields(4_000, 5, 100).size().backlog()).isLessThan(wide.size().backlog() / 2);
     }
 
     private static RowCache tenFields(int hosts, int rowsEach, long value) {

@@ -11,6 +11,7 @@ import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.LocalShard;
+import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.StepScheduler;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
@@ -53,6 +54,21 @@ class IdleFlushTest {
             lookAfter(PAUSE, much, little);
             assertThat(little.hasUnflushedRows()).isFalse();
         }
+    }
+
+    @Test
+    void aWriterOfManySeriesThatPausesBetweenRoundsGetsNoFileForEach() throws Exception {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        LocalShard shard = TestEngine.opened(fixture.shard);
+        shard.store(CacheReliefTest.round(0, 9_000, 1, "x".repeat(1_000)));
+        shard.flush();
+        shard.store(CacheReliefTest.round(1, 9_000, 1, "x".repeat(1_000)));
+
+        lookAfter(IdleFlush.SHORT_PAUSE, shard);
+
+        assertThat(shard.cacheSize().heap()).isGreaterThan(IdleFlush.FILE_BYTES_MIN);
+        assertThat(shard.hasUnflushedRows()).isTrue();
+        fixture.engine.close();
     }
 
     /** A file that is far larger than the rest stays as it is, whatever comes beside it. */

@@ -165,7 +165,7 @@ class WriteGateTest {
         assertThat(refused)
                 .hasMessageStartingWith("cache-max-memory-size exceeded: (")
                 .hasMessageContaining("/20000)");
-        assertThat(TestEngine.opened(shard).cacheBytes()).isLessThan(40_000);
+        assertThat(TestEngine.opened(shard).cacheSize().heap()).isLessThan(40_000);
         assertThat(engine.writeRefusal()).isPresent();
         assertHolds();
         broken[0] = false;

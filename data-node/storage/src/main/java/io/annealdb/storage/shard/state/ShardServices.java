@@ -6,6 +6,7 @@ import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.WritesRefusedException;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.log.Journal;
@@ -48,8 +49,8 @@ public record ShardServices(
         /** Of a compaction, which asks in between whether it is to be given up. */
         RewritePace compactionPace(RewritePace giveUp);
 
-        /** The caches of a shard take so much more heap, or less. */
-        void cached(long moreBytes, long moreRowBytes);
+        /** The caches of a shard have grown by so much, or shrunk. */
+        void cached(CacheSize more);
 
         /** Called after a shard took rows, under no lock: the caches may have grown too large. */
         void grown(ShardState shard);

@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.state;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.log.ShardLog;
 import java.io.IOException;
@@ -42,10 +43,8 @@ public final class ShardState {
     /** Changed under the lock. */
     private volatile int contentChanges;
 
-    private volatile long cacheBytes;
-
-    /** See {@link RowCache#rowBytes}; changed under the lock. */
-    private volatile long cachedRowBytes;
+    /** Changed under the lock. */
+    private volatile CacheSize cacheSize = CacheSize.NONE;
 
     private volatile long lastWriteMillis;
 
@@ -338,7 +337,7 @@ public final class ShardState {
                 () -> {
                     journaled.taken(files.journal());
                     inUse = true;
-                    services.owner().cached(cacheBytes, cachedRowBytes);
+                    services.owner().cached(cacheSize);
                 });
     }
 
@@ -369,28 +368,21 @@ public final class ShardState {
         }
     }
 
-    /** Heap that the shard's caches take; takes no lock, since every write of the node asks. */
-    public long cacheBytes() {
-        return cacheBytes;
-    }
-
-    public long cachedRowBytes() {
-        return cachedRowBytes;
+    /** Of the shard's caches together; takes no lock. */
+    public CacheSize cacheSize() {
+        return cacheSize;
     }
 
     /** Under the lock, after caches changed. */
     public void countCacheBytes() {
-        count(
-                active.bytes() + (flushing == null ? 0 : flushing.bytes()),
-                active.rowBytes() + (flushing == null ? 0 : flushing.rowBytes()));
+        count(flushing == null ? active.size() : active.size().plus(flushing.size()));
     }
 
-    private void count(long bytes, long rowBytes) {
+    private void count(CacheSize size) {
         if (inUse) {
-            services.owner().cached(bytes - cacheBytes, rowBytes - cachedRowBytes);
+            services.owner().cached(size.minus(cacheSize));
         }
-        cacheBytes = bytes;
-        cachedRowBytes = rowBytes;
+        cacheSize = size;
     }
 
     /** For the engine: when the shard took rows last, as the engine noted it. */
@@ -441,7 +433,7 @@ public final class ShardState {
                 underLock(
                         () -> {
                             closed = true;
-                            count(0, 0);
+                            count(CacheSize.NONE);
                         });
                 files.close();
                 log.close();

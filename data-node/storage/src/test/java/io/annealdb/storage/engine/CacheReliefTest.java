@@ -1,0 +1,68 @@
+package io.annealdb.storage.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Shape;
+import io.annealdb.points.Stamp;
+import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.TestEngine;
+import io.annealdb.storage.testing.TestOptions;
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CacheReliefTest {
+    private static final long AMPLE = 1L << 30;
+
+    /** A row of each series. */
+    static Rows round(int round, int series, int fields, String tagPrefix) {
+        Shape shape =
+                new Shape(
+                        IntStream.range(1_000, 1_000 + fields)
+                                .mapToObj(field -> new Shape.Column("f" + field, FieldType.INTEGER))
+                                .toList());
+        Rows.Builder rows = Rows.builder();
+        int shapeIndex = rows.shape(shape);
+        int stamp = rows.stamp(new Stamp(Stamp.hlcOf(1_000, round), 1, 1));
+        for (int host = 0; host < series; host++) {
+            SeriesKey key = SeriesKey.of("m", Map.of("host", tagPrefix + host));
+            rows.row(rows.series(key), TestEngine.GRID.range().start() + round, shapeIndex, stamp);
+            for (int field = 0; field < fields; field++) {
+                rows.value(1);
+            }
+        }
+        return rows.build();
+    }
+
+    /** How many rows of each series are written until there is a file. */
+    private static int roundsUntilFlush(long bytesMax, int series, int fields) throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(bytesMax).build());
+        int rounds = 0;
+        while (fixture.blockFiles().isEmpty()) {
+            fixture.shard.store(round(rounds++, series, fields, "h"));
+            fixture.scheduler.runAll();
+        }
+        fixture.engine.close();
+        return rounds;
+    }
+
+    @Test
+    void aBacklogIsFlushedHoweverMuchRoomThereIs() throws IOException {
+        int roundBytes = 100 * 1_000 * Long.BYTES;
+
+        assertThat(roundsUntilFlush(AMPLE, 100, 1_000) * roundBytes).isBetween(40 << 20, 70 << 20);
+    }
+
+    @Test
+    void manySeriesKeepSomeRowsEachAsFarAsTheLimitHasRoom() throws IOException {
+        int crowded = roundsUntilFlush(200_000, 1_000, 1);
+        int roomy = roundsUntilFlush(1_000_000, 1_000, 1);
+
+        assertThat(crowded).isEqualTo(1);
+        assertThat(roomy).isGreaterThan(8);
+    }
+}

@@ -1,6 +1,5 @@
 package io.annealdb.storage;
 
-import com.google.common.primitives.Longs;
 import java.time.Duration;
 
 /**
@@ -50,7 +49,6 @@ public record EngineOptions(
     /** After each flush the table is asked for every series that is written. */
     private static final int TABLE_SHARE = 16;
 
-    private static final long TABLE_BYTES_MIN = 32L << 20;
     private static final long TABLE_BYTES_MAX = 256L << 20;
 
     public EngineOptions {
@@ -97,7 +95,7 @@ public record EngineOptions(
                 heap / CACHE_SHARE,
                 16L << 20,
                 1024,
-                Longs.constrainToRange(heap / TABLE_SHARE, TABLE_BYTES_MIN, TABLE_BYTES_MAX),
+                Math.min(heap / TABLE_SHARE, TABLE_BYTES_MAX),
                 200_000,
                 8,
                 Math.min(heap / HEAP_SHARE, MERGE_BYTES_MAX),

@@ -30,7 +30,12 @@ public final class RowCache {
     private static final int LAYOUT_BITS = 24;
     private static final int CHUNK_BITS = 20;
     private static final int FIRST_CHUNK = 32;
-    private static final int LAST_CHUNK = 1 << 16;
+
+    /**
+     * With its header an eighth of G1's least region. An array of half a region or more would take
+     * a whole one: twice what is counted.
+     */
+    private static final int LAST_CHUNK = (1 << 14) - 2;
 
     /** Of a series, without the bytes of its key. */
     private static final int SERIES_BYTES = 128 + 2 * AppendOnlyTable.ELEMENT_BYTES;

@@ -33,7 +33,7 @@ class DataNodeConfigTest {
                                         "", "", new InetSocketAddress(8088), "", 0, ""),
                                 new DataNodeConfig.Data(
                                         Path.of("/var/lib/anneal"),
-                                        96L << 20,
+                                        Runtime.getRuntime().maxMemory() / 100 * 25,
                                         Duration.ZERO,
                                         Duration.ofHours(4),
                                         new StorageLimits(

@@ -72,7 +72,15 @@ final class CacheRelief {
         } else if (!planned && !stopped && isDue(shards.caches())) {
             planned = true;
             scheduler.execute(this::flushAsPlanned);
+        } else if (shards.caches().backlog() > 2 * BACKLOG_BYTES_MAX) {
+            awaitFlush();
         }
+    }
+
+    /** Slows a writer down that is faster than the flushes, however much room there is. */
+    private void awaitFlush() {
+        relieving.lock();
+        relieving.unlock();
     }
 
     private void flushAsPlanned() {

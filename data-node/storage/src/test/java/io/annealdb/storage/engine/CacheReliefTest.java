@@ -8,12 +8,16 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class CacheReliefTest {
     private static final long AMPLE = 1L << 30;
@@ -55,6 +59,42 @@ class CacheReliefTest {
         int roundBytes = 100 * 1_000 * Long.BYTES;
 
         assertThat(roundsUntilFlush(AMPLE, 100, 1_000) * roundBytes).isBetween(40 << 20, 70 << 20);
+    }
+
+    @Test
+    @Timeout(30)
+    void aWriterWaitsForTheFlushThatItHasOutrun() throws Exception {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(AMPLE).build());
+        AtomicInteger rounds = new AtomicInteger();
+        FutureTask<Void> writes =
+                new FutureTask<>(
+                        () -> {
+                            while (rounds.get() < 150) {
+                                fixture.shard.store(
+                                        round(rounds.getAndIncrement(), 100, 1_000, "h"));
+                            }
+                            return null;
+                        });
+        Thread writer = new Thread(writes);
+        AtomicInteger roundsMeanwhile = new AtomicInteger();
+        HookedDirectory.Hook outrun =
+                () -> {
+                    writer.start();
+                    while (writer.isAlive() && writer.getState() != Thread.State.WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    roundsMeanwhile.set(rounds.get());
+                };
+        fixture.reopenOn(HookedDirectory.onBlockFile(fixture.disk, outrun));
+        while (rounds.get() < 70) {
+            fixture.shard.store(round(rounds.getAndIncrement(), 100, 1_000, "h"));
+        }
+
+        fixture.scheduler.runAll();
+        writes.get();
+
+        assertThat(roundsMeanwhile.get()).isBetween(100, 140);
+        fixture.engine.close();
     }
 
     @Test

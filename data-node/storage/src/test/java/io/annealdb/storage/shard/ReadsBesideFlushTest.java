@@ -41,13 +41,7 @@ class ReadsBesideFlushTest {
                         fixture.assertHolds();
                         read.set(true);
                     };
-            fixture.engine.close();
-            fixture.engine =
-                    TestEngine.open(
-                            HookedDirectory.onBlockFile(fixture.disk, meanwhile),
-                            fixture.options,
-                            fixture.scheduler);
-            fixture.shard = fixture.engine.openOrCreate(TestEngine.SPEC);
+            fixture.reopenOn(HookedDirectory.onBlockFile(fixture.disk, meanwhile));
             fixture.store(numbers(fixture, "a"));
 
             fixture.shard.flush();

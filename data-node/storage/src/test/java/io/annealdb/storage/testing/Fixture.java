@@ -3,6 +3,7 @@ package io.annealdb.storage.testing;
 import io.annealdb.points.Rows;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.engine.LocalEngine;
 import io.annealdb.storage.shard.ShardFolders;
@@ -49,6 +50,14 @@ public final class Fixture {
         engine.close();
         scheduler.forget();
         open();
+    }
+
+    /** Starts again on a directory that stands in front of the disk. */
+    public void reopenOn(Directory directory) throws IOException {
+        engine.close();
+        scheduler.forget();
+        engine = TestEngine.open(directory, options, scheduler);
+        shard = engine.openOrCreate(TestEngine.SPEC);
     }
 
     /** Stores random rows, in the shard and in the model. */

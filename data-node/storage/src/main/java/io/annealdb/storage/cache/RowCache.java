@@ -295,7 +295,8 @@ public final class RowCache {
 
     /** No two numbers have the same. */
     private static int hashOf(int id) {
-        return id * SPREAD;
+        int spread = id * SPREAD;
+        return spread ^ spread >>> Short.SIZE;
     }
 
     /**

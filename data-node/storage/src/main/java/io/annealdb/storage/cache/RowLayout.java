@@ -52,11 +52,11 @@ final class RowLayout {
         longs = (offset + Long.SIZE - 1) / Long.SIZE;
     }
 
-    /** With a byte for each column. */
-    static RowLayout narrowest(int number, int shapeNumber, Shape shape) {
+    /** The first of a shape, with a byte for each column. */
+    static RowLayout narrowest(int number, Shape shape) {
         byte[] unused = new byte[shape.size()];
         Arrays.fill(unused, (byte) (Long.SIZE - Byte.SIZE));
-        return new RowLayout(number, shapeNumber, shape, unused);
+        return new RowLayout(number, number, shape, unused);
     }
 
     /** One that has room for these values too. */

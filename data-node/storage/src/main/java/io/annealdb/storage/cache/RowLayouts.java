@@ -18,7 +18,7 @@ final class RowLayouts {
     /** For the next row of a shape. */
     RowLayout of(Shape shape) {
         RowLayout known = widest.get(shape);
-        return known != null ? known : add(RowLayout.narrowest(count, count, shape));
+        return known != null ? known : add(RowLayout.narrowest(count, shape));
     }
 
     /** For a row that does not fit into a layout, and those of its shape that follow. */

@@ -331,7 +331,7 @@ public final class LocalShard implements Shard {
         state.takeIntoUse();
     }
 
-    /** Heap that the shard's caches take; takes no lock. */
+    /** Of the shard's caches together; takes no lock. */
     public CacheSize cacheSize() {
         return state.cacheSize();
     }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
 import org.slf4j.Logger;
@@ -71,7 +72,7 @@ public final class BlockFile extends PinnedFile {
     private final Observer observer;
     private final Sections.Place[] sections;
     private final FileSummary summary;
-    private final SeriesNumbering numbering;
+    private final SeriesNumbering numbering; // null if the index was read at once
     private final Shape[] shapes;
 
     /** The section as it is: decoded it would take twenty times as much, in each open file. */
@@ -83,8 +84,7 @@ public final class BlockFile extends PinnedFile {
     private final Lock loading = new ReentrantLock();
     private SoftReference<StampTable> stamps = new SoftReference<>(null);
 
-    /** Two threads may both read it; kept while memory lasts. */
-    private volatile SoftReference<BlockStatistics> statistics = new SoftReference<>(null);
+    private volatile FileStatistics statistics; // null until somebody asks
 
     private BlockFile(
             Directory directory,
@@ -103,20 +103,24 @@ public final class BlockFile extends PinnedFile {
         this.observer = observer;
         this.sections = ends.places();
         this.summary = ends.summary();
-        this.numbering = numbering;
         if (whole || sections[Sections.SERIES].rawBytes() <= KEYS_BYTES_MAX) {
-            index = readIndex(section(Sections.INDEX));
+            this.numbering = null;
+            index = readIndex(numbering);
             shapes = index.shapes;
         } else {
+            this.numbering = numbering;
             shapes = BlockIndex.shapes(section(Sections.INDEX));
         }
-        this.measurements = section(Sections.MEASUREMENTS);
+        this.measurements = section(Sections.MEASUREMENTS).raw();
         measurements(); // a file whose section is malformed is not opened
     }
 
-    private BlockIndex readIndex(byte[] section) throws IOException {
+    private BlockIndex readIndex(SeriesNumbering numbers) throws IOException {
         return new BlockIndex(
-                section(Sections.SERIES), section, sections[Sections.SERIES].offset(), numbering);
+                section(Sections.SERIES),
+                section(Sections.INDEX),
+                sections[Sections.SERIES].offset(),
+                numbers);
     }
 
     private BlockIndex index() {
@@ -143,7 +147,7 @@ public final class BlockFile extends PinnedFile {
             }
             if (index == null) {
                 try {
-                    index = readIndex(section(Sections.INDEX));
+                    index = readIndex(numbering);
                     noteUnindexed();
                 } catch (MalformedException | IllegalArgumentException | EOFException e) {
                     throw damaged(e.getMessage());
@@ -207,7 +211,11 @@ public final class BlockFile extends PinnedFile {
                             identity(),
                             meaning,
                             index(),
-                            statistics().starts());
+                            read(
+                                    Sections.STATISTICS,
+                                    section ->
+                                            BlockStatistics.starts(
+                                                    index(), 0, blockCount(), section)));
                 }
             } finally {
                 unpin();
@@ -311,13 +319,26 @@ public final class BlockFile extends PinnedFile {
         }
     }
 
-    private byte[] section(int number) throws IOException {
+    private Sections.Packed section(int number) throws IOException {
         return sections[number].read(file, bytes);
     }
 
-    byte[] sectionWhileOpen(int number) {
+    /** Reads a section again, and decodes it; what is malformed is damage. */
+    <T> T read(int section, Function<Sections.Packed, T> decoder) {
+        return read(sections[section], decoder);
+    }
+
+    <T> T read(Sections.Place place, Function<Sections.Packed, T> decoder) {
+        return whileOpen(() -> decoder.apply(place.read(file, bytes)));
+    }
+
+    private interface Read<T> {
+        T get() throws IOException;
+    }
+
+    private <T> T whileOpen(Read<T> read) {
         try {
-            return section(number);
+            return read.get();
         } catch (MalformedException | EOFException e) {
             throw damaged(e.getMessage());
         } catch (IOException e) {
@@ -350,7 +371,7 @@ public final class BlockFile extends PinnedFile {
 
     /** The sums of the file's own values. */
     public DigestGrid digest() {
-        byte[] section = sectionWhileOpen(Sections.DIGEST);
+        byte[] section = read(Sections.DIGEST, Sections.Packed::raw);
         return DigestGrid.decode(section, 0, section.length);
     }
 
@@ -435,7 +456,7 @@ public final class BlockFile extends PinnedFile {
      * @param columns by their numbers in its shape; -1 for none
      */
     SeriesSummary.Column[] statistics(int block, int[] columns) {
-        return statistics().of(block, columns);
+        return statistics().around(block).of(block, columns);
     }
 
     /**
@@ -445,27 +466,28 @@ public final class BlockFile extends PinnedFile {
      * @param values is given them, in the same order; strings have none
      */
     public void edge(int block, int[] columns, boolean first, long[] values) {
-        statistics().edge(block, columns, first, values);
+        statistics().around(block).edge(block, columns, first, values);
     }
 
-    private BlockStatistics statistics() {
-        BlockStatistics known = statistics.get();
-        return known == null ? readStatistics() : known;
+    private FileStatistics statistics() {
+        FileStatistics known = statistics;
+        return known == null ? openStatistics(index()) : known;
     }
 
-    /** By one thread for all who want them: those of a million series are tens of MB. */
-    private synchronized BlockStatistics readStatistics() {
-        BlockStatistics known = statistics.get();
-        if (known == null) {
-            byte[] section = sectionWhileOpen(Sections.STATISTICS);
-            try {
-                known = new BlockStatistics(index(), section, index().statisticsAt);
-            } catch (MalformedException e) {
-                throw damaged(e.getMessage());
-            }
-            statistics = new SoftReference<>(known);
+    private synchronized FileStatistics openStatistics(BlockIndex blocks) {
+        if (statistics == null) {
+            Sections.Place section = sections[Sections.STATISTICS];
+            statistics =
+                    new FileStatistics(
+                            this, blocks, whileOpen(() -> StatisticsPieces.read(file, section)));
         }
-        return known;
+        return statistics;
+    }
+
+    /** Lets go of what is kept while memory lasts: a collection counts it as in use. */
+    public synchronized void forgetSections() {
+        statistics = null;
+        stamps.clear();
     }
 
     void noteRead() {
@@ -487,7 +509,7 @@ public final class BlockFile extends PinnedFile {
     }
 
     private StampTable readStamps() {
-        byte[] section = sectionWhileOpen(Sections.STAMPS);
+        byte[] section = read(Sections.STAMPS, Sections.Packed::raw);
         ByteReader in = new ByteReader(section, 0, section.length);
         int count = in.readCount(section.length, "stamps");
         StampTable table = new StampTable(count);
@@ -527,7 +549,7 @@ public final class BlockFile extends PinnedFile {
             throw damaged(why);
         }
         for (int section = 0; section < Sections.COUNT; section++) {
-            sectionWhileOpen(section);
+            read(section, SectionReader::check);
         }
         return bytes - blocksEnd() + BlockFileWriter.HEADER_BYTES;
     }

@@ -120,7 +120,7 @@ public final class BlockFileScrub {
 
     private long footer() {
         long bytes = file.checkFooter();
-        series = new SeriesCursor(file.sectionWhileOpen(Sections.SERIES));
+        series = file.read(Sections.SERIES, SeriesCursor::new);
         return bytes;
     }
 

@@ -24,7 +24,7 @@ public final class BlockFileWriter implements Closeable {
     static final byte[] MAGIC = {'A', 'N', 'B', 'F'};
     static final int VERSION = 2;
     static final int HEADER_BYTES = 6;
-    private static final int WRITE_BYTES = 1 << 20;
+    private static final int WRITE_BYTES = 1 << 17;
 
     /** Most files are small; the buffer grows for others. */
     private static final int FIRST_BYTES = 1 << 13;
@@ -138,10 +138,14 @@ public final class BlockFileWriter implements Closeable {
     }
 
     private void writeOut() throws IOException {
-        fileCrc.update(out.array(), 0, out.size());
-        file.write(ByteBuffer.wrap(out.array(), 0, out.size()));
-        written += out.size();
+        write(out.array(), out.size());
         out.clear();
+    }
+
+    private void write(byte[] bytes, int length) throws IOException {
+        fileCrc.update(bytes, 0, length);
+        file.write(ByteBuffer.wrap(bytes, 0, length));
+        written += length;
     }
 
     /** Encoded so far, on disk or on the way there. */
@@ -164,8 +168,7 @@ public final class BlockFileWriter implements Closeable {
             places[i] =
                     new Sections.Place(
                             written, stored.length, sections[i].rawBytes(), Sections.crc(stored));
-            out.writeBytes(stored, 0, stored.length);
-            writeOut();
+            write(stored, stored.length);
         }
         FileSummary summary = footer.summary(geometry, stamps.table());
         writeTail(places, summary);

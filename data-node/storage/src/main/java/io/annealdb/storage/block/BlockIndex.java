@@ -22,6 +22,8 @@ import org.roaringbitmap.RoaringBitmapWriter;
  * Keys are not kept; the node's own number of a series stands for it.
  */
 final class BlockIndex {
+    private static final int NUMBERS_OF_BLOCK = 5;
+
     final Shape[] shapes;
 
     /** Numbers of the series; not to be changed. */
@@ -51,16 +53,21 @@ final class BlockIndex {
     /** Where the statistics of each block begin in their section; null if nobody has looked. */
     final PackedList statisticsAt;
 
-    BlockIndex(byte[] seriesSection, byte[] indexSection, long dataEnd, SeriesNumbering numbering) {
-        ByteReader in = new ByteReader(indexSection, 0, indexSection.length);
+    BlockIndex(
+            Sections.Packed seriesSection,
+            Sections.Packed indexSection,
+            long dataEnd,
+            SeriesNumbering numbering) {
+        SectionReader in = new SectionReader(indexSection);
         shapes = readShapes(in);
-        int blocks = in.readCount(in.remaining(), "blocks");
+        int blocks = in.readCount("blocks");
         shapeOf = new PackedList(blocks);
         offset = new PackedList(blocks);
         length = new PackedList(blocks);
         rows = new PackedList(blocks);
         minTime = new PackedList(blocks);
         span = new PackedList(blocks);
+
         statisticsAt = null;
         readBlocks(in, blocks, dataEnd);
         SeriesCursor series = new SeriesCursor(seriesSection);
@@ -145,7 +152,7 @@ final class BlockIndex {
     private static final class Keys implements Iterator<SeriesKey> {
         private final SeriesCursor series;
 
-        Keys(byte[] section) {
+        Keys(Sections.Packed section) {
             series = new SeriesCursor(section);
         }
 
@@ -163,23 +170,24 @@ final class BlockIndex {
         }
     }
 
-    private static Shape[] readShapes(ByteReader in) {
-        Shape[] shapes = new Shape[in.readCount(in.remaining(), "shapes")];
+    private static Shape[] readShapes(SectionReader in) {
+        Shape[] shapes = new Shape[in.readCount("shapes")];
         for (int number = 0; number < shapes.length; number++) {
-            int columns = in.readCount(in.remaining(), "fields of a shape");
+            int columns = in.readCount("fields of a shape");
             List<Shape.Column> list = new ArrayList<>();
             for (int column = 0; column < columns; column++) {
-                list.add(new Shape.Column(in.readText(), FieldType.ofCode(in.readByte())));
+                list.add(new Shape.Column(in.readText(), FieldType.ofCode(in.next(1).readByte())));
             }
             shapes[number] = list.isEmpty() ? null : new Shape(list);
         }
         return shapes;
     }
 
-    private void readBlocks(ByteReader in, int blocks, long dataEnd) {
+    private void readBlocks(SectionReader section, int blocks, long dataEnd) {
         long at = BlockFileWriter.HEADER_BYTES;
         long lastMinTime = 0;
         for (int block = 0; block < blocks; block++) {
+            ByteReader in = section.next(NUMBERS_OF_BLOCK * SectionReader.NUMBER_BYTES);
             int shape = in.readCount(shapes.length - 1L, "shapes");
             if (shapes[shape] == null) {
                 throw new MalformedException("a block of no shape");
@@ -194,7 +202,7 @@ final class BlockIndex {
             minTime.add(lastMinTime);
             span.add(in.readUnsigned());
         }
-        in.end();
+        section.end();
         List.of(shapeOf, offset, length, rows, minTime, span).forEach(PackedList::end);
         if (at != dataEnd) {
             throw new MalformedException("blocks end at " + at + ", footer begins at " + dataEnd);
@@ -202,8 +210,10 @@ final class BlockIndex {
     }
 
     /** The shapes alone of what {@link Sections#INDEX} holds. */
-    static Shape[] shapes(byte[] indexSection) {
-        return readShapes(new ByteReader(indexSection, 0, indexSection.length));
+    static Shape[] shapes(Sections.Packed indexSection) {
+        try (SectionReader in = new SectionReader(indexSection)) {
+            return readShapes(in);
+        }
     }
 
     /** Fields of each measurement. */

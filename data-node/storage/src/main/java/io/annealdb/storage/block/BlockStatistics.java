@@ -3,41 +3,48 @@ package io.annealdb.storage.block;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Shape;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.MalformedException;
 
 /**
- * The statistics of all blocks of a file as they are stored, and where those of each block begin:
- * they are decoded block by block, as they are asked for.
+ * The statistics of a run of blocks as they are stored, and where those of each block begin: they
+ * are decoded block by block, as they are asked for.
  */
 final class BlockStatistics {
+    private static final int COLUMN_BYTES_MAX = 5 * SectionReader.NUMBER_BYTES;
+
     private final BlockIndex index;
-    private final byte[] section;
+    private final int firstBlock;
+    private final byte[] bytes;
     private final PackedList starts;
 
-    /**
-     * @param starts where those of each block begin; null if that is to be found out
-     */
-    BlockStatistics(BlockIndex index, byte[] section, PackedList starts) {
+    /** Of the blocks {@code [firstBlock, endBlock)}. */
+    BlockStatistics(BlockIndex index, int firstBlock, int endBlock, byte[] bytes) {
         this.index = index;
-        this.section = section;
-        this.starts = starts == null ? findStarts() : starts;
+        this.firstBlock = firstBlock;
+        this.bytes = bytes;
+        this.starts = starts(index, firstBlock, endBlock, new Sections.Packed(bytes, bytes.length));
     }
 
-    private PackedList findStarts() {
-        PackedList found = new PackedList(index.blockCount());
-        ByteReader in = new ByteReader(section, 0, section.length);
-        for (int block = 0; block < index.blockCount(); block++) {
-            found.add(in.position());
-            Shape shape = shape(block);
-            for (int column = 0; column < shape.size(); column++) {
-                ColumnStatistics.skip(shape.type(column), in);
-            }
+    /** Where the statistics of each of the blocks {@code [first, end)} begin in theirs together. */
+    static PackedList starts(BlockIndex index, int first, int end, Sections.Packed stored) {
+        if (first < 0 || end < first || end > index.blockCount()) {
+            throw new MalformedException("statistics of the blocks " + first + " to " + end);
         }
-        in.end();
+        if (index.statisticsAt != null && end - first == index.blockCount()) {
+            return index.statisticsAt;
+        }
+        PackedList found = new PackedList(end - first);
+        try (SectionReader in = new SectionReader(stored)) {
+            for (int block = first; block < end; block++) {
+                found.add(in.position());
+                Shape shape = index.shape(block);
+                for (int column = 0; column < shape.size(); column++) {
+                    ColumnStatistics.skip(shape.type(column), in.next(COLUMN_BYTES_MAX));
+                }
+            }
+            in.end();
+        }
         return found.end();
-    }
-
-    PackedList starts() {
-        return starts;
     }
 
     /**
@@ -49,7 +56,7 @@ final class BlockStatistics {
     SeriesSummary.Column[] of(int block, int[] columns) {
         SeriesSummary.Column[] wanted = new SeriesSummary.Column[columns.length];
         Shape shape = shape(block);
-        ByteReader in = new ByteReader(section, start(block), section.length);
+        ByteReader in = readerAt(block);
         int place = -1;
         for (int column = 0, left = count(columns); left > 0; column++) {
             place = placeOf(column, columns, place + 1);
@@ -71,7 +78,7 @@ final class BlockStatistics {
      */
     void edge(int block, int[] columns, boolean first, long[] values) {
         Shape shape = shape(block);
-        ByteReader in = new ByteReader(section, start(block), section.length);
+        ByteReader in = readerAt(block);
         int place = -1;
         for (int column = 0, left = count(columns); left > 0; column++) {
             place = placeOf(column, columns, place + 1);
@@ -84,8 +91,8 @@ final class BlockStatistics {
         }
     }
 
-    private int start(int block) {
-        return (int) starts.get(block);
+    private ByteReader readerAt(int block) {
+        return new ByteReader(bytes, (int) starts.get(block - firstBlock), bytes.length);
     }
 
     private static int count(int[] columns) {

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 final class FooterBuilder implements Closeable {
     private final SectionBytes seriesBytes = new SectionBytes();
     private final SectionBytes indexBytes = new SectionBytes();
-    private final SectionBytes statisticsBytes = new SectionBytes();
+    private final StatisticsPieces.Builder statistics = new StatisticsPieces.Builder();
     private final ByteWriter series = seriesBytes.out();
     private final ByteWriter index = indexBytes.out();
-    private final ByteWriter statistics = statisticsBytes.out();
+
     private final TreeMap<Integer, Shape> shapes = new TreeMap<>();
     private final Map<String, BitSet> shapesOfMeasurement = new TreeMap<>();
     private SeriesKey lastSeries;
@@ -77,9 +77,10 @@ final class FooterBuilder implements Closeable {
         index.writeZigzag(first - lastMinTime);
         index.writeUnsigned(last - first);
         lastMinTime = first;
+        ByteWriter ofBlock = statistics.nextBlock();
         for (int column = 0; column < block.shape.size(); column++) {
             FieldType type = block.shape.type(column);
-            ColumnStatistics.of(type, block.columns[column], block.size).write(statistics);
+            ColumnStatistics.of(type, block.columns[column], block.size).write(ofBlock);
         }
         minTime = Math.min(minTime, first);
         maxTime = Math.max(maxTime, last);
@@ -88,7 +89,6 @@ final class FooterBuilder implements Closeable {
         blocksOfSeries++;
         blockCount++;
         indexBytes.written();
-        statisticsBytes.written();
     }
 
     long rows() {
@@ -103,7 +103,7 @@ final class FooterBuilder implements Closeable {
         sections[Sections.SERIES] = seriesBytes.end(count);
         sections[Sections.INDEX] = indexBytes.end(indexHead());
         sections[Sections.MEASUREMENTS] = Sections.pack(measurementSection());
-        sections[Sections.STATISTICS] = statisticsBytes.end(new ByteWriter(0));
+        sections[Sections.STATISTICS] = statistics.end();
         sections[Sections.STAMPS] = Sections.pack(stampSection(stamps));
         sections[Sections.DIGEST] = Sections.pack(grid.encode());
         return sections;
@@ -164,9 +164,8 @@ final class FooterBuilder implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (seriesBytes;
-                indexBytes) {
-            statisticsBytes.close();
+        try (seriesBytes) {
+            indexBytes.close();
         }
     }
 }

@@ -11,6 +11,9 @@ public final class MergeHeap {
     /** A stamp takes some 60 bytes: in the table of its file, and in that of the new one. */
     private static final int PER_STAMP_BYTE = 10;
 
+    /** For their order and the new index, however short their statistics are. */
+    private static final int PER_SERIES = 32;
+
     private MergeHeap() {}
 
     public static long bytes(List<BlockFile> files, int rowsPerBlock) {
@@ -35,6 +38,7 @@ public final class MergeHeap {
         }
         // Blocks of few rows become fewer when files are merged, but each series has one.
         double left = Math.min(blocks, series.getLongCardinality() + full);
-        return PER_STAMP_BYTE * stamps + (long) (statistics * left / Math.max(1, blocks));
+        long footer = (long) (statistics * left / Math.max(1, blocks));
+        return PER_STAMP_BYTE * stamps + Math.max(footer, PER_SERIES * series.getLongCardinality());
     }
 }

@@ -15,7 +15,7 @@ import java.util.Arrays;
  */
 final class SectionBytes implements Closeable {
     /** More are packed. */
-    private static final int PLAIN_BYTES_MAX = 1 << 20;
+    private static final int PLAIN_BYTES_MAX = 1 << 17;
 
     private final ByteWriter plain = new ByteWriter(1 << 12);
     private final ByteArrayOutputStream packed = new ByteArrayOutputStream(0);
@@ -56,26 +56,13 @@ final class SectionBytes implements Closeable {
         pack();
         frame.close();
         long rawBytes = head.size() + packedBytes;
-        if (rawBytes > Sections.RAW_BYTES_MAX) {
-            throw new IOException(
-                    "a file with so many series cannot be read: its footer has a part of "
-                            + rawBytes
-                            + " bytes");
-        }
+        Sections.checkLength(rawBytes);
         byte[] first = Zstd.compress(head.toBytes(), Sections.LEVEL);
         byte[] stored = Arrays.copyOf(first, first.length + packed.size());
         System.arraycopy(packed.toByteArray(), 0, stored, first.length, packed.size());
-        // Of equal lengths a reader takes the bytes as they are: an empty frame makes them longer.
         return stored.length == rawBytes
-                ? new Sections.Packed(withEmptyFrame(stored), (int) rawBytes)
+                ? new Sections.Packed(Sections.withEmptyFrame(stored), (int) rawBytes)
                 : new Sections.Packed(stored, (int) rawBytes);
-    }
-
-    private static byte[] withEmptyFrame(byte[] stored) {
-        byte[] empty = Zstd.compress(new byte[0], Sections.LEVEL);
-        byte[] longer = Arrays.copyOf(stored, stored.length + empty.length);
-        System.arraycopy(empty, 0, longer, stored.length, empty.length);
-        return longer;
     }
 
     @Override

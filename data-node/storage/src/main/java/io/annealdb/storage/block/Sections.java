@@ -7,6 +7,7 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** The parts of a footer: each compressed if that helps, each with a checksum of its own. */
@@ -28,7 +29,16 @@ final class Sections {
      *
      * @param rawBytes its length before it was packed
      */
-    record Packed(byte[] stored, int rawBytes) {}
+    record Packed(byte[] stored, int rawBytes) {
+        boolean isPlain() {
+            return stored.length == rawBytes;
+        }
+
+        /** All of it at once; {@link SectionReader} is for those that grow with the series. */
+        byte[] raw() {
+            return isPlain() ? stored : TextColumn.inflate(stored, rawBytes);
+        }
+    }
 
     /** Where a section lies: plain if both lengths are equal. */
     record Place(long offset, int storedBytes, int rawBytes, int crc) {
@@ -43,7 +53,7 @@ final class Sections {
             return new Place(in.readLong(), in.readInt(), in.readInt(), in.readInt());
         }
 
-        byte[] read(Directory.ReadFile file, long fileBytes) throws IOException {
+        Packed read(Directory.ReadFile file, long fileBytes) throws IOException {
             if (storedBytes < 0
                     || rawBytes < 0
                     || rawBytes > RAW_BYTES_MAX
@@ -56,7 +66,7 @@ final class Sections {
             if (Sections.crc(stored) != crc) {
                 throw new MalformedException("a section of the footer fails its checksum");
             }
-            return storedBytes == rawBytes ? stored : TextColumn.inflate(stored, rawBytes);
+            return new Packed(stored, rawBytes);
         }
     }
 
@@ -65,6 +75,23 @@ final class Sections {
     static Packed pack(byte[] raw) {
         byte[] packed = Zstd.compress(raw, LEVEL);
         return new Packed(packed.length < raw.length ? packed : raw, raw.length);
+    }
+
+    /** Of equal lengths a reader takes the bytes as they are: an empty frame makes them longer. */
+    static byte[] withEmptyFrame(byte[] stored) {
+        byte[] empty = Zstd.compress(new byte[0], LEVEL);
+        byte[] longer = Arrays.copyOf(stored, stored.length + empty.length);
+        System.arraycopy(empty, 0, longer, stored.length, empty.length);
+        return longer;
+    }
+
+    static void checkLength(long rawBytes) throws IOException {
+        if (rawBytes > RAW_BYTES_MAX) {
+            throw new IOException(
+                    "a file with so many series cannot be read: its footer has a part of "
+                            + rawBytes
+                            + " bytes");
+        }
     }
 
     static int crc(byte[] bytes) {

@@ -96,7 +96,7 @@ class BlockFileTest {
         BlockFile file = open(goldenBytes());
         scrub(file);
         List<SeriesKey> keys = new ArrayList<>();
-        SeriesCursor series = new SeriesCursor(file.sectionWhileOpen(Sections.SERIES));
+        SeriesCursor series = file.read(Sections.SERIES, SeriesCursor::new);
         while (series.next()) {
             keys.add(series.key());
         }

@@ -15,6 +15,7 @@ import java.security.SecureRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.compiler.CompilerUtils;
 
 /**
  * Numbers of series in a Chronicle Map: off the heap, in a file that no other start uses. It maps a
@@ -59,6 +60,8 @@ final class ChronicleSeriesMap implements SeriesMap {
                         // The node closes it, also when the JVM is told to stop.
                         .skipCloseOnExitHook(true)
                         .createPersistedTo(path.toFile());
+        // It has compiled classes of its own, and would keep 15 MB of what the compiler has read.
+        CompilerUtils.CACHED_COMPILER.close();
         try {
             OwnerOnly.correct(path);
             takeRoom(path);

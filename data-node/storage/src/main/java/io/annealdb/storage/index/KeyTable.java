@@ -2,91 +2,42 @@ package io.annealdb.storage.index;
 
 import io.annealdb.points.ByteHash;
 import java.util.Arrays;
-import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Keys of series and their numbers in few arrays: an open table over one stretch of bytes. It holds
- * at most so many bytes; when it is full it forgets all and begins anew with what is asked for. For
- * one thread at a time.
+ * Keys of series in the order in which they came, in few arrays: an open table over one stretch of
+ * bytes. For one thread at a time.
  */
 final class KeyTable {
-    private static final int ENTRY_BYTES = 20;
     private static final int FIRST_ENTRIES = 64;
     private static final int FIRST_BYTES = 1024;
+    private static final int BYTES_MAX = Integer.MAX_VALUE - 1024;
 
-    private final long bytesMax;
     private byte[] bytes = new byte[FIRST_BYTES];
     private int used;
     private int count;
-    private int overflows;
     private int[] offset = new int[FIRST_ENTRIES];
     private int[] length = new int[FIRST_ENTRIES];
-    private int[] ids = new int[FIRST_ENTRIES];
     private int[] slots = new int[4 * FIRST_ENTRIES]; // entry + 1; 0 is free
 
-    KeyTable(long bytesMax) {
-        this.bytesMax = Math.min(bytesMax, Integer.MAX_VALUE - 1024);
+    /** As which one a key came, from 0; -1 if the table does not hold it. */
+    int indexOf(byte[] key) {
+        return slots[slot(key)] - 1;
     }
 
-    /** The number of a key, -1 if the table does not hold it. */
-    int get(byte[] key) {
-        int entry = slots[slot(key)] - 1;
-        return entry < 0 ? -1 : ids[entry];
-    }
-
-    /** Holds a key from now on, until the table is full. */
-    void put(byte[] key, int id) {
-        long needed = used + (long) key.length + (long) ENTRY_BYTES * (count + 1);
-        if (needed > bytesMax) {
-            clear();
-            if (key.length + ENTRY_BYTES > bytesMax) {
-                return;
-            }
-        }
-        if (count == ids.length) {
+    /** Adds a key that is not here. */
+    void add(byte[] key) {
+        if (count == offset.length) {
             growEntries();
         }
         if (used + key.length > bytes.length) {
             long larger = Math.max(used + key.length, 2L * bytes.length);
-            bytes = Arrays.copyOf(bytes, (int) Math.min(larger, bytesMax));
+            bytes = Arrays.copyOf(bytes, (int) Math.min(larger, BYTES_MAX));
         }
         System.arraycopy(key, 0, bytes, used, key.length);
         offset[count] = used;
         length[count] = key.length;
-        ids[count] = id;
         used += key.length;
         slots[slot(key)] = ++count;
-    }
-
-    /** Forgets numbers; their keys stay until the table is full. */
-    void remove(RoaringBitmap gone) {
-        for (int entry = 0; entry < count; entry++) {
-            if (ids[entry] >= 0 && gone.contains(ids[entry])) {
-                ids[entry] = -1;
-            }
-        }
-    }
-
-    /** Forgets all, and gives back its arrays. */
-    void reset() {
-        clear();
-        bytes = new byte[FIRST_BYTES];
-        offset = new int[FIRST_ENTRIES];
-        length = new int[FIRST_ENTRIES];
-        ids = new int[FIRST_ENTRIES];
-        slots = new int[4 * FIRST_ENTRIES];
-    }
-
-    private void clear() {
-        overflows++;
-        used = 0;
-        count = 0;
-        Arrays.fill(slots, 0);
-    }
-
-    /** How often it was full. */
-    int overflows() {
-        return overflows;
     }
 
     int size() {
@@ -99,13 +50,11 @@ final class KeyTable {
     }
 
     long heapBytes() {
-        return bytes.length
-                + (long) Integer.BYTES
-                        * (offset.length + length.length + ids.length + slots.length);
+        return bytes.length + (long) Integer.BYTES * (offset.length + length.length + slots.length);
     }
 
     /**
-     * All keys, in the order in which they came; for a table that is never full.
+     * All keys, in the order in which they came.
      *
      * @param first the number of the first; the others follow it
      */
@@ -117,7 +66,6 @@ final class KeyTable {
         int larger = 2 * count;
         offset = Arrays.copyOf(offset, larger);
         length = Arrays.copyOf(length, larger);
-        ids = Arrays.copyOf(ids, larger);
         slots = new int[4 * larger];
         for (int entry = 0; entry < count; entry++) {
             int from = offset[entry];

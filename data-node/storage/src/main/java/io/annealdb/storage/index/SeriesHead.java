@@ -15,7 +15,7 @@ final class SeriesHead implements SeriesSet {
     private static final int KEY_BYTES_MAX = 1 << 30;
 
     private final int first;
-    private final KeyTable keys = new KeyTable(Integer.MAX_VALUE);
+    private final KeyTable keys = new KeyTable();
     private final Postings postings = new Postings();
 
     /**
@@ -28,7 +28,7 @@ final class SeriesHead implements SeriesSet {
     /** Adds a series that is not here; it has the next number. */
     int add(SeriesKey key) {
         int number = end();
-        keys.put(key.bytes(), number);
+        keys.add(key.bytes());
         postings.add(key, number);
         return number;
     }
@@ -62,7 +62,8 @@ final class SeriesHead implements SeriesSet {
 
     @Override
     public int find(SeriesKey key) {
-        return keys.get(key.bytes());
+        int index = keys.indexOf(key.bytes());
+        return index < 0 ? -1 : first + index;
     }
 
     @Override

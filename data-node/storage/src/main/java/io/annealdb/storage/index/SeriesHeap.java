@@ -64,7 +64,7 @@ public final class SeriesHeap {
     }
 
     /** Has all give back what they can. */
-    void makeRoom() {
+    public void makeRoom() {
         holders.forEach(Runnable::run);
     }
 }

@@ -283,7 +283,7 @@ public final class SeriesIndex implements Closeable {
     /** Gives back what other databases may need more. */
     private synchronized void giveRoom() {
         if (!closed) {
-            numbers.forgetAsked();
+            numbers.stored().clear();
             countHeap();
             packSoon();
         }
@@ -405,6 +405,11 @@ public final class SeriesIndex implements Closeable {
         return number >= 0 && gone.contains(number) ? -1 : number;
     }
 
+    /** No series has a higher one; -1 while there is none. */
+    public synchronized int highestNumber() {
+        return numbers.newest().end() - 1;
+    }
+
     /** The key of a number. */
     public synchronized SeriesKey key(int number) {
         return numbers.key(number);
@@ -510,15 +515,15 @@ public final class SeriesIndex implements Closeable {
     }
 
     /**
-     * @param wanted as {@link SeriesNumbers#whenMapIsWanted}
+     * @param wanted as {@link StoredLookup#whenMapIsWanted}
      */
     synchronized void whenMapIsWanted(Runnable wanted) {
-        numbers.whenMapIsWanted(wanted);
+        numbers.stored().whenMapIsWanted(wanted);
     }
 
-    /** Puts a map behind the table, or none; the one before it. */
-    synchronized SeriesMap putBehind(SeriesMap map) {
-        return numbers.putBehind(map);
+    /** Uses another map, or none; the one before it. */
+    synchronized SeriesMap replaceMap(SeriesMap map) {
+        return numbers.stored().replaceMap(map);
     }
 
     /** Reads again what is on disk; damage is named in the node's log. */

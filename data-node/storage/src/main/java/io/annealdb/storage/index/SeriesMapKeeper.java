@@ -72,7 +72,7 @@ public final class SeriesMapKeeper implements Closeable {
             Path path = directory.realPath(path(number)).orElseThrow();
             SeriesMap map = ChronicleSeriesMap.create(path, entriesFor(index.size()));
             metrics.seriesMapRebuilds.inc();
-            SeriesMap before = index.putBehind(map);
+            SeriesMap before = index.replaceMap(map);
             if (before != null) {
                 before.close();
                 directory.remove(path(newest));
@@ -101,7 +101,7 @@ public final class SeriesMapKeeper implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         closed = true;
-        SeriesMap map = index.putBehind(null);
+        SeriesMap map = index.replaceMap(null);
         if (map != null) {
             map.close();
             directory.remove(path(newest));

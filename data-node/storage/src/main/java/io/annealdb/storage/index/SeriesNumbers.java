@@ -14,10 +14,7 @@ import org.roaringbitmap.RoaringBitmap;
  * to.
  */
 final class SeriesNumbers {
-    private final StorageMetrics metrics;
-
-    /** Of keys in {@link #files}. */
-    private final KeyTable table;
+    private final StoredLookup stored;
 
     private SeriesHead newest;
 
@@ -26,14 +23,8 @@ final class SeriesNumbers {
 
     private List<SeriesFile> files = List.of();
 
-    /** Of keys in {@link #files} that the table had no room for; null if there is none. */
-    private SeriesMap map;
-
-    private Runnable whenMapIsWanted = () -> {};
-
     SeriesNumbers(long tableBytesMax, StorageMetrics metrics) {
-        this.metrics = metrics;
-        this.table = new KeyTable(tableBytesMax);
+        this.stored = new StoredLookup(tableBytesMax, this::holds, metrics);
     }
 
     /** What there is at the start. */
@@ -73,7 +64,7 @@ final class SeriesNumbers {
      */
     void replaceFiles(List<SeriesFile> others, RoaringBitmap dropped) {
         files = List.copyOf(others);
-        table.remove(dropped);
+        stored.filesReplaced(files, dropped);
     }
 
     /** All that hold series, the newest first. */
@@ -106,55 +97,12 @@ final class SeriesNumbers {
         if (number < 0 && leaving != null) {
             number = leaving.find(key);
         }
-        return number < 0 && !files.isEmpty() ? findStored(key) : number;
+        return number < 0 && !files.isEmpty() ? stored.find(key, files) : number;
     }
 
-    private int findStored(SeriesKey key) {
-        int number = table.get(key.bytes());
-        if (number >= 0) {
-            return number;
-        }
-        metrics.seriesTableMisses.inc();
-        if (map != null) {
-            metrics.seriesMapLookups.inc();
-            number = map.get(key);
-        }
-        if (number < 0 || !holds(number)) {
-            number = SeriesFile.find(key, files);
-            if (number >= 0) {
-                remember(key, number);
-            }
-        }
-        if (number >= 0) {
-            table.put(key.bytes(), number);
-        }
-        return number;
-    }
-
-    private void remember(SeriesKey key, int number) {
-        if (table.overflows() > 0 && (map == null || !map.put(key, number))) {
-            whenMapIsWanted.run();
-        }
-    }
-
-    /**
-     * @param wanted called, under the index's lock, when more keys are asked for than the table, or
-     *     the map there is, has room for
-     */
-    void whenMapIsWanted(Runnable wanted) {
-        whenMapIsWanted = wanted;
-    }
-
-    /** Puts a map behind the table, or none; the one before it. */
-    SeriesMap putBehind(SeriesMap other) {
-        SeriesMap before = map;
-        map = other;
-        return before;
-    }
-
-    /** Gives back the heap of what was asked for lately; it is found in the files again. */
-    void forgetAsked() {
-        table.reset();
+    /** What finds those in files. */
+    StoredLookup stored() {
+        return stored;
     }
 
     /** The key of a number. */
@@ -169,7 +117,7 @@ final class SeriesNumbers {
 
     /** But for what does not grow with their number. */
     long heapBytes() {
-        long bytes = table.heapBytes() + newest.heapBytes();
+        long bytes = stored.heapBytes() + newest.heapBytes();
         bytes += leaving == null ? 0 : leaving.heapBytes();
         for (SeriesFile file : files) {
             bytes += file.heapBytes();

@@ -4,7 +4,7 @@
  * <pre>
  *   {@link SeriesIndex} ─┬─▶ {@link SeriesNumbers}: key ─▶ number
  *               │     newest: {@link SeriesHead} and {@link SeriesLog}
- *               │     others: {@link KeyTable} ─▶ {@link SeriesMap} ─▶ series files
+ *               │     others: {@link StoredLookup}: {@link AskedNumbers} ─▶ {@link SeriesMap} ─▶ series files
  *               ├─▶ {@link SeriesCatalog}: predicate ─▶ numbers ─▶ names, {@link SeriesListing}
  *               ├─▶ {@link SeriesPacker}: newest ─▶ file, files ─▶ file; {@link SeriesFolder} says which count
  *               └─▶ {@link SeriesAdmission}: whether one more may come; {@link GoneSeries}: what no shard holds

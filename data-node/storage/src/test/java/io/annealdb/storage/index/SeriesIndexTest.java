@@ -48,6 +48,8 @@ class SeriesIndexTest {
     private final StepScheduler scheduler = new StepScheduler();
 
     /** How many series are in memory before they go into a file. */
+    private int tableBytes = TINY_TABLE_BYTES;
+
     private int newestMax = 50;
 
     private static SeriesKey key(int number) {
@@ -59,7 +61,7 @@ class SeriesIndexTest {
     }
 
     private SeriesIndex open(Directory disk, SeriesHeap heap) throws IOException {
-        EngineOptions options = new TestOptions().seriesMap(TINY_TABLE_BYTES, newestMax).build();
+        EngineOptions options = new TestOptions().seriesMap(tableBytes, newestMax).build();
         return SeriesIndex.open(disk, FOLDER, options, heap, metrics, scheduler);
     }
 
@@ -459,22 +461,16 @@ class SeriesIndexTest {
     }
 
     @Test
-    void theTableIsBounded() {
-        KeyTable table = new KeyTable(TINY_TABLE_BYTES);
-        int held = 0;
-        for (int number = 0; number < 1_000; number++) {
-            table.put(key(number).bytes(), number);
-            assertThat(table.get(key(number).bytes())).isEqualTo(number);
-        }
-        for (int number = 0; number < 1_000; number++) {
-            int found = table.get(key(number).bytes());
-            assertThat(found).isIn(-1, number);
-            held += found < 0 ? 0 : 1;
-        }
-        assertThat(held).isBetween(1, TINY_TABLE_BYTES / 40);
-        KeyTable none = new KeyTable(0);
-        none.put(key(1).bytes(), 1);
-        assertThat(none.get(key(1).bytes())).isEqualTo(-1);
+    void aFileThatIsSearchedOftenIsReadInOnePass() throws IOException {
+        newestMax = 1_000;
+        tableBytes = 1 << 20;
+        SeriesIndex index = open(new SimulatedDirectory(new Random(1)));
+        number(index, 0, 4_000);
+        index.pack();
+        long before = metrics.seriesTableMisses.getCount();
+        assertNumbered(index, 4_000);
+        assertThat(metrics.seriesTableMisses.getCount() - before).isBetween(1L, 600L);
+        index.close();
     }
 
     /** Some are looked up by their prefixes, others tried on every name. */

@@ -7,7 +7,8 @@ import java.time.Duration;
  *
  * @param cacheBytesMax heap for rows of all shards that are not in block files yet; flushes begin
  *     when rows fill half of it at the latest, and above it a writer flushes before it returns
- * @param logSegmentBytes size at which a segment of a shard's log gives way to the next
+ * @param logSegmentBytes size at which a segment of a shard's log gives way to the next; more where
+ *     its series have many bytes of keys
  * @param rowsPerBlock most rows of a block
  * @param seriesTableBytesMax heap of the table of stored series that were asked for, a database
  * @param seriesOnHeapMax with so many in memory, the newest series of a database go into a file

@@ -89,7 +89,10 @@ public final class RowCache {
         this(-1);
     }
 
-    private RowCache(int highestIdBefore) {
+    /**
+     * @param highestIdBefore series with a higher number count as new to the shard
+     */
+    public RowCache(int highestIdBefore) {
         this.highestIdBefore = highestIdBefore;
     }
 
@@ -171,7 +174,8 @@ public final class RowCache {
         return stampOf;
     }
 
-    private CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
+    /** What the cache holds of a series, begun if it holds nothing. */
+    public CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
         CachedSeries known = held(key);
         if (known == null) {
             known = new CachedSeries(key, idOf.applyAsInt(key));
@@ -335,6 +339,11 @@ public final class RowCache {
 
     public long rows() {
         return rows;
+    }
+
+    /** Of the keys of its series. */
+    public long keyBytes() {
+        return keyBytes;
     }
 
     public CacheSize size() {

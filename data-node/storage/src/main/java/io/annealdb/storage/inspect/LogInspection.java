@@ -33,7 +33,7 @@ final class LogInspection {
     RecordScan inspect(String path, FileKind kind, Findings findings) throws IOException {
         Contents contents =
                 switch (kind) {
-                    case SHARD_LOG -> new RowsIn(new RowsRecord.Reader()::read);
+                    case SHARD_LOG -> new RowsIn(RowsRecord.reader()::read);
                     case JOURNAL -> new RowsIn((recordKind, payload) -> Journal.rows(payload));
                     case DELETES -> new DeletesIn();
                     case SERIES_LOG -> new SeriesIn();

@@ -19,7 +19,7 @@ import java.util.Arrays;
  * @param version of the format, as the header has it; 0 if that is not whole
  */
 public record RecordScan(long goodEnd, long size, String damage, long previous, int version) {
-    private static final int WINDOW_BYTES = 1 << 20;
+    private static final int WINDOW_BYTES = 1 << 18;
 
     /** Takes records in order. */
     public interface Visitor {

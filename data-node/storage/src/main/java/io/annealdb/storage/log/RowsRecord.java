@@ -7,8 +7,12 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.codec.Runs;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Rows in a shard's log, their series by {@link SeriesNames}; docs/format/log.md has the bytes.
@@ -46,13 +50,40 @@ public final class RowsRecord {
         }
     }
 
-    /** Reads the records of one segment, in order. */
-    public static final class Reader {
-        private final Map<Long, SeriesKey> told = new HashMap<>();
+    /** Reads the records of one segment, for one who wants their rows alone. */
+    public static Reader<SeriesKey> reader() {
+        return new Reader<>(key -> key, key -> key);
+    }
+
+    /**
+     * Reads the records of one segment, in order.
+     *
+     * @param <S> what the caller has for a series
+     */
+    public static final class Reader<S> {
+        private static final int PAGE = 1 << 8;
+
+        private final Function<SeriesKey, S> seriesOf;
+        private final Function<S, SeriesKey> keyOf;
+
+        /** By their numbers, which mostly follow one another. */
+        private final Map<Long, List<S>> pages = new HashMap<>();
+
+        private final List<S> named = new ArrayList<>();
+        private long pageNumber = -1;
+        private List<S> page;
 
         /**
-         * @throws MalformedException if the payload is no batch, or names a series whose key was
-         *     told in bad records alone
+         * @param seriesOf asked where a record has a key, not for each record of its series
+         */
+        public Reader(Function<SeriesKey, S> seriesOf, Function<S, SeriesKey> keyOf) {
+            this.seriesOf = seriesOf;
+            this.keyOf = keyOf;
+        }
+
+        /**
+         * @throws MalformedException if the payload is no batch, or names a series whose key was in
+         *     bad records alone
          */
         public Rows read(int kind, byte[] payload) {
             if (kind != NAMED) {
@@ -61,20 +92,44 @@ public final class RowsRecord {
             return RowsCodec.decode(payload, 0, payload.length, this::readSeries);
         }
 
+        /** The series of the batch that was read last, in its order; until the next is read. */
+        public List<S> series() {
+            return named;
+        }
+
         private SeriesKey[] readSeries(ByteReader in) {
             long most = Math.min(RowsCodec.ROWS_MAX, 8L * in.remaining());
             long[] names = new long[in.readCount(most, "series")];
             Runs.read(in, names, names.length);
-            SeriesKey[] series = new SeriesKey[names.length];
-            for (int i = 0; i < series.length; i++) {
-                long number = SeriesNames.number(names[i]);
-                if (SeriesNames.tellsKey(names[i])) {
-                    told.put(number, in.readSeries());
-                }
-                series[i] = told.get(number);
-                if (series[i] == null) {
-                    throw new MalformedException("the key of a series was in bad records");
-                }
+            SeriesKey[] keys = new SeriesKey[names.length];
+            named.clear();
+            for (int i = 0; i < keys.length; i++) {
+                S series = series(names[i], in);
+                named.add(series);
+                keys[i] = keyOf.apply(series);
+            }
+            return keys;
+        }
+
+        private S series(long name, ByteReader in) {
+            if (name < 0) {
+                throw new MalformedException("a series with the name " + name);
+            }
+            long number = SeriesNames.number(name);
+            if (number / PAGE != pageNumber) {
+                pageNumber = number / PAGE;
+                page =
+                        pages.computeIfAbsent(
+                                pageNumber,
+                                first -> new ArrayList<>(Collections.nCopies(PAGE, null)));
+            }
+            int at = (int) (number % PAGE);
+            if (SeriesNames.tellsKey(name)) {
+                page.set(at, seriesOf.apply(in.readSeries()));
+            }
+            S series = page.get(at);
+            if (series == null) {
+                throw new MalformedException("the key of a series was in bad records");
             }
             return series;
         }

@@ -8,11 +8,11 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.Quarantine;
 import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordScan;
-import io.annealdb.storage.log.RowsRecord;
 import io.annealdb.storage.log.ShardLog;
 import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.FieldTypes;
@@ -30,6 +30,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Makes or finds a shard in its two folders. Whatever is gone or broken there is said through the
@@ -193,16 +194,17 @@ public final class ShardOpening {
         FieldTypes types = new FieldTypes(services.fields());
         deletes.deletes().forEach(delete -> types.take(delete, false));
         opened.forEach(types::addAll);
-        List<Rows> replayed = new ArrayList<>();
-        ShardLog.Opened log = openLog(remaining.firstSegment(), replayed);
+        RowCache cache = new RowCache(opened.isEmpty() ? -1 : services.index().highestNumber());
+        ShardLog.Opened log =
+                openLog(
+                        remaining.firstSegment(),
+                        () -> new LogReplay(cache, types, services.index(), this::damaged));
         ShardFiles files = new ShardFiles(directory, dataFolder, remaining, opened);
         ShardState shard =
                 new ShardState(
                         spec, services, files, log.log(), deletes, types, keeper, condition, true);
         observer.shard = shard;
-        for (Rows rows : replayed) {
-            new IncomingRows(shard, rows).replay();
-        }
+        shard.beginWith(cache);
         replayJournal(shard);
         settleHealth(shard);
         return new LocalShard(shard);
@@ -322,18 +324,14 @@ public final class ShardOpening {
         return deletes;
     }
 
-    private ShardLog.Opened openLog(long firstSegment, List<Rows> replayed) throws IOException {
+    private ShardLog.Opened openLog(long firstSegment, Supplier<RecordScan.Visitor> replay)
+            throws IOException {
         directory.makeFolder(logFolder);
         if (ShardLog.anyBefore(directory, logFolder, firstSegment)) {
             directory.forceFolder(dataFolder); // the manifest that lets them go must not be lost
         }
         ShardLog.Opened opened =
-                ShardLog.open(
-                        directory,
-                        logFolder,
-                        firstSegment,
-                        services.syncs(),
-                        () -> replayInto(replayed));
+                ShardLog.open(directory, logFolder, firstSegment, services.syncs(), replay);
         if (opened.gone()) {
             missing = true;
         }
@@ -341,16 +339,5 @@ public final class ShardOpening {
             damaged("log " + logFolder + ": " + opened.damage());
         }
         return opened;
-    }
-
-    private RecordScan.Visitor replayInto(List<Rows> replayed) {
-        RowsRecord.Reader segment = new RowsRecord.Reader();
-        return (kind, payload, position) -> {
-            try {
-                replayed.add(segment.read(kind, payload));
-            } catch (MalformedException | IllegalArgumentException e) {
-                damaged("a record of the log cannot be read: " + e.getMessage());
-            }
-        };
     }
 }

@@ -97,6 +97,27 @@ class CacheReliefTest {
         fixture.engine.close();
     }
 
+    private static int segmentsAfterManyRounds(String tagPrefix) throws IOException {
+        Fixture fixture =
+                new Fixture(
+                        1, new TestOptions().cacheBytesMax(AMPLE).logSegmentBytes(10_000).build());
+        fixture.shard.store(round(0, 400, 1, tagPrefix));
+        for (int round = 1; round <= 300; round++) {
+            fixture.shard.store(round(round, 1, 1, "x"));
+        }
+        int segments = fixture.segments().size();
+        fixture.crash();
+        assertThat(fixture.shard.rowCount()).isEqualTo(700);
+        fixture.engine.close();
+        return segments;
+    }
+
+    @Test
+    void aSegmentOfTheLogGrowsWithTheKeysOfItsSeries() throws IOException {
+        assertThat(segmentsAfterManyRounds("h")).isGreaterThan(1);
+        assertThat(segmentsAfterManyRounds("h".repeat(60_000))).isEqualTo(1);
+    }
+
     @Test
     void manySeriesKeepSomeRowsEachAsFarAsTheLimitHasRoom() throws IOException {
         int crowded = roundsUntilFlush(200_000, 1_000, 1);

@@ -40,7 +40,7 @@ class RowsRecordTest {
         return SeriesKey.ofCanonical("cpu,host=a_host_with_a_long_name_" + host);
     }
 
-    private static List<SeriesKey> read(RowsRecord.Reader reader, byte[] payload) {
+    private static List<SeriesKey> read(RowsRecord.Reader<SeriesKey> reader, byte[] payload) {
         Rows rows = reader.read(RowsRecord.NAMED, payload);
         List<SeriesKey> series = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
@@ -67,7 +67,7 @@ class RowsRecordTest {
         append(1, 2, 3, 4);
         append(4, 3, 2, 1);
         for (int bad = 0; bad < payloads.size(); bad++) {
-            RowsRecord.Reader reader = new RowsRecord.Reader();
+            RowsRecord.Reader<SeriesKey> reader = RowsRecord.reader();
             for (int i = 0; i < payloads.size(); i++) {
                 if (i != bad) {
                     assertThat(read(reader, payloads.get(i))).isNotEmpty();
@@ -82,7 +82,7 @@ class RowsRecordTest {
         append(1, 2);
         append(3);
         append(2, 3);
-        RowsRecord.Reader reader = new RowsRecord.Reader();
+        RowsRecord.Reader<SeriesKey> reader = RowsRecord.reader();
         read(reader, payloads.get(2));
         assertThatThrownBy(() -> read(reader, payloads.get(3)))
                 .isInstanceOf(MalformedException.class)

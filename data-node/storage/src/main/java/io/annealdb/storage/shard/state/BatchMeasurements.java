@@ -1,8 +1,11 @@
 package io.annealdb.storage.shard.state;
 
+import io.annealdb.points.ByteHash;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.keyed.AppendOnlyTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -23,17 +26,44 @@ public final class BatchMeasurements {
         shapes = rows.shapeCount();
         numberOfSeries = new int[rows.seriesCount()];
         Map<String, Integer> numbers = new HashMap<>();
-        SeriesKey before = null;
+        AppendOnlyTable<Spelling> spellings = new AppendOnlyTable<>();
+        Spelling last = null;
         for (int series = 0; series < numberOfSeries.length; series++) {
             SeriesKey key = rows.seriesAt(series);
-            if (before != null && key.startsAs(before)) {
-                numberOfSeries[series] = numberOfSeries[series - 1];
-            } else {
-                numberOfSeries[series] = number(key.measurement(), numbers);
+            if (last == null || !last.begins(key.bytes())) {
+                last = spelling(key, spellings, numbers);
             }
-            before = key;
+            numberOfSeries[series] = last.number;
         }
         firstRows = firstRows(rows);
+    }
+
+    /** How a key begins, and the number of its measurement. */
+    private record Spelling(byte[] key, int length, int number) {
+        boolean begins(byte[] other) {
+            return (other.length == length
+                            || other.length > length
+                                    && other[length] == ','
+                                    && key[length - 1] != '\\')
+                    && Arrays.equals(key, 0, length, other, 0, length);
+        }
+    }
+
+    /** Makes no object for a measurement that the batch has had, as each scrape has in turn. */
+    private Spelling spelling(
+            SeriesKey key, AppendOnlyTable<Spelling> known, Map<String, Integer> numbers) {
+        byte[] bytes = key.bytes();
+        int length = SeriesKey.partEnd(bytes, 0);
+        int hash = ByteHash.of(bytes, 0, length);
+        Spelling found = known.first(hash);
+        if (found != null && found.begins(bytes)) {
+            return found;
+        }
+        Spelling made = new Spelling(bytes, length, number(key.measurement(), numbers));
+        if (found == null) {
+            known.add(hash, made);
+        }
+        return made;
     }
 
     private int number(String name, Map<String, Integer> numbers) {

@@ -331,6 +331,13 @@ public final class ShardState {
         }
     }
 
+    /** Takes the cache that the opening has filled from the log, in place of the empty one. */
+    public void beginWith(RowCache replayed) {
+        active = replayed;
+        countCacheBytes();
+        raise(replayed.highestStamp());
+    }
+
     /** The opening has come to its end: from now on the shard holds what the journal had of it. */
     public void takeIntoUse() {
         underLock(

@@ -18,6 +18,13 @@ import java.io.UncheckedIOException;
  * same until then; it is done again under the lock where they did not.
  */
 public final class IncomingRows {
+    /**
+     * Each segment spells out the keys of its series anew. One of a fixed size would hold little
+     * else where very many series are written in turn: it grows by that size for so many bytes of
+     * them.
+     */
+    private static final int KEY_BYTES_PER_SIZE = 4 << 20;
+
     private final ShardState shard;
     private final Rows rows;
     private final BatchMeasurements measurements;
@@ -104,7 +111,8 @@ public final class IncomingRows {
 
     private ShardLog.Position appendToLog() throws IOException {
         shard.makeFolders();
-        shard.log().makeRoom(shard.services().options().logSegmentBytes());
+        long sizes = 1 + shard.active().keyBytes() / KEY_BYTES_PER_SIZE;
+        shard.log().makeRoom(sizes * shard.services().options().logSegmentBytes());
         if (cache != shard.active() || firstName != shard.log().seriesNames().first()) {
             makeNamedRecord();
         }
@@ -117,7 +125,7 @@ public final class IncomingRows {
         return position;
     }
 
-    /** Puts rows that are in the log into the cache again. */
+    /** Puts rows that are in the journal into the cache again. */
     public void replay() throws IOException {
         cache = shard.active();
         series = cache.held(rows);

@@ -185,6 +185,13 @@ groups:
         annotations:
           summary: "series take {{ $value | humanizePercentage }} of their heap on {{ $labels.instance }}"
           description: "anneal status names the tag that makes them: leave it out, shorten retention, or raise ANNEAL_HEAP. When it is full and series cannot go into files, rows of new ones are refused."
+      - alert: AnnealHeapShort
+        expr: avg_over_time(storage_heap_shortage[15m]) > 0.25
+        labels:
+          severity: ticket
+        annotations:
+          summary: "the heap of {{ $labels.instance }} is nearly full again and again"
+          description: "anneal status says whether it refuses writes already. Raise ANNEAL_HEAP, or write fewer series to it. Until then it flushes early and merges few files, which makes writes and queries slower."
       - alert: AnnealBackupOld
         expr: max(backup_age_seconds) > 36 * 3600
         for: 10m

@@ -209,7 +209,9 @@ class MonitoringTest {
         assertThat(expressions).isNotEmpty();
         for (String expression : expressions) {
             List<String> patterns = found("__name__=~\"([^\"]+)\"", expression);
-            String names = expression.replaceAll("\\{[^}]*}|\\[[^]]*]|\\b(on|by) \\([^)]*\\)", " ");
+            String names =
+                    expression.replaceAll(
+                            "\\{[^}]*}|\\[[^]]*]|\\b(on|by) \\([^)]*\\)|\\w+\\(", " ");
             assertThat(found("\\b([a-z]+(?:_[a-z0-9]+)+|up)\\b", names))
                     .as(expression)
                     .hasSizeGreaterThan(patterns.isEmpty() ? 0 : -1)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.DoubleSupplier;
 
 /**
  * All shards of one data folder. It remembers, outside the shards' folders, every shard that it has
@@ -75,6 +76,14 @@ public interface Engine extends Closeable {
      * answered all the same.
      */
     Optional<String> writeRefusal();
+
+    /**
+     * To be called after each garbage collection that has left little of the heap free: caches get
+     * smaller, and if that is not enough rows are refused until there is room. Returns at once.
+     *
+     * @param liveShare collects all garbage, and returns the share of the heap that stays in use
+     */
+    void heapIsNearlyFull(DoubleSupplier liveShare);
 
     /** What will lead to refused rows unless somebody acts, for the operator; empty if nothing. */
     Optional<String> warning();

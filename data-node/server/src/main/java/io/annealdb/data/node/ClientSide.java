@@ -14,7 +14,6 @@ import io.annealdb.data.monitor.MetricsStore;
 import io.annealdb.data.monitor.MonitorTables;
 import io.annealdb.data.monitor.NodeDiagnostics;
 import io.annealdb.data.monitor.NodeStatistics;
-import io.annealdb.data.query.HeapWatch;
 import io.annealdb.data.query.StatementExecutor;
 import io.annealdb.data.subscriber.SubscribedWriter;
 import io.annealdb.meta.client.MetaService;
@@ -123,7 +122,13 @@ final class ClientSide {
         continuous.start();
         Scheduler.Task overdue = scheduler.every(LOOK_FOR_OVERDUE, parts.queries()::endOverdue);
         opened.keep(overdue::cancel);
-        HeapWatch heap = new HeapWatch(parts.queries());
+        HeapWatch heap =
+                new HeapWatch(
+                        () -> {
+                            if (!parts.queries().endLargest()) {
+                                parts.engine().heapIsNearlyFull(HeapWatch::liveShare);
+                            }
+                        });
         opened.keep(heap::close);
         HttpConfig served =
                 HttpConfig.defaults(

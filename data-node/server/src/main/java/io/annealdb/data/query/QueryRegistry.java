@@ -163,7 +163,7 @@ public final class QueryRegistry {
      *
      * @return whether there was one that may be the reason
      */
-    boolean endLargest() {
+    public boolean endLargest() {
         List<Running> large =
                 Stream.concat(running.values().stream(), served.stream())
                         .filter(query -> !query.tooLarge && query.allocated() > LARGE_MIN)

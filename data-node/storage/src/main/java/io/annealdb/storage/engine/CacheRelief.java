@@ -27,8 +27,12 @@ final class CacheRelief {
     /** Where a flush frees less than this part of the limit, the series are too many for it. */
     private static final int CROWDED_SHARE = 4;
 
+    /** Of their limit, what caches have while the heap is short. */
+    private static final int SHORTAGE_SHARE = 4;
+
     private final OpenShards shards;
-    private final long bytesMax;
+    private final long configuredBytes;
+    private final HeapShortage shortage;
     private final Scheduler scheduler;
     private final StorageMetrics metrics;
 
@@ -43,9 +47,15 @@ final class CacheRelief {
     /**
      * @param shards those that are open, as they come and go
      */
-    CacheRelief(OpenShards shards, long bytesMax, Scheduler scheduler, StorageMetrics metrics) {
+    CacheRelief(
+            OpenShards shards,
+            long bytesMax,
+            HeapShortage shortage,
+            Scheduler scheduler,
+            StorageMetrics metrics) {
         this.shards = shards;
-        this.bytesMax = bytesMax;
+        this.configuredBytes = bytesMax;
+        this.shortage = shortage;
         this.scheduler = scheduler;
         this.metrics = metrics;
     }
@@ -55,9 +65,15 @@ final class CacheRelief {
         return shards.caches().heap();
     }
 
+    private long bytesMax() {
+        return shortage.level() == HeapShortage.Level.NONE
+                ? configuredBytes
+                : configuredBytes / SHORTAGE_SHARE;
+    }
+
     private boolean isDue(CacheSize size) {
-        return size.freed() > bytesMax / 2
-                || size.backlog() > Math.min(bytesMax / 2, BACKLOG_BYTES_MAX);
+        long half = bytesMax() / 2;
+        return size.freed() > half || size.backlog() > Math.min(half, BACKLOG_BYTES_MAX);
     }
 
     /**
@@ -67,7 +83,7 @@ final class CacheRelief {
      * gate refuses what comes next.
      */
     void grown() {
-        if (bytes() > bytesMax) {
+        if (bytes() > bytesMax()) {
             flushAsPlanned();
         } else if (!planned && !stopped && isDue(shards.caches())) {
             planned = true;
@@ -117,7 +133,7 @@ final class CacheRelief {
         bySize.sort(Comparator.comparing(weights::get, Comparator.reverseOrder()));
         FirstFailure failure = new FirstFailure();
         for (LocalShard shard : bySize) {
-            if (!isDue(shards.caches()) && bytes() <= bytesMax) {
+            if (!isDue(shards.caches()) && bytes() <= bytesMax()) {
                 break;
             }
             failure.of(shard::flush);
@@ -126,14 +142,16 @@ final class CacheRelief {
     }
 
     private void warnIfCrowded(CacheSize size) {
-        if (!warned && size.heap() > bytesMax && size.freed() < bytesMax / CROWDED_SHARE) {
+        if (!warned
+                && size.heap() > configuredBytes
+                && size.freed() < configuredBytes / CROWDED_SHARE) {
             warned = true;
             LOG.warn(
                     "The series that are written take {} of the {} bytes of [data]"
                             + " cache-max-memory-size, so each flush has few of their rows, and"
                             + " writes wait for it. Raise that setting, or the heap.",
                     size.heap() - size.freed(),
-                    bytesMax);
+                    configuredBytes);
         }
     }
 

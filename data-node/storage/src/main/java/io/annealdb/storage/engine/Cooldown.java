@@ -23,6 +23,9 @@ final class Cooldown {
 
     /** Also if it has never begun. */
     boolean isOver() {
+        if (begunMillis == NEVER) {
+            return true;
+        }
         long passed = clock.millis() - begunMillis;
         return passed < 0 || passed >= millis;
     }

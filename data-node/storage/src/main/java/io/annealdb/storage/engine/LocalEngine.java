@@ -17,6 +17,7 @@ import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
+import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.shard.MergedNames;
 import io.annealdb.storage.shard.state.FieldInterner;
 import io.annealdb.storage.shard.state.ShardServices;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +67,7 @@ public final class LocalEngine implements Engine {
     private final RecordFile.SyncObserver syncs;
     private final CacheRelief caches;
     private final WriteGate gate;
+    private final HeapShortage shortage;
     private final Closeable folderLock;
     private final FolderIdentity identity;
     private final OrphanFolders orphans;
@@ -97,8 +100,9 @@ public final class LocalEngine implements Engine {
         this.scheduler = scheduler;
         this.metrics = new StorageMetrics(registry);
         this.syncs = metrics.syncObserver(options.fsyncDelay());
-        this.caches = new CacheRelief(open, options.cacheBytesMax(), scheduler, metrics);
-        this.gate = new WriteGate(root, options, clock, caches);
+        this.shortage = new HeapShortage(clock, scheduler, this::giveBackHeap);
+        this.caches = new CacheRelief(open, options.cacheBytesMax(), shortage, scheduler, metrics);
+        this.gate = new WriteGate(root, options, clock, caches, shortage);
         this.seriesHeap = new SeriesHeap(options.limits().seriesHeapBytesMax());
         this.folderLock = folderLock;
         this.identity = FolderIdentity.open(root);
@@ -133,6 +137,8 @@ public final class LocalEngine implements Engine {
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
         registry.gauge("storage.series.heap.ratio", () -> (Gauge<Double>) seriesHeap::ratio);
+        registry.gauge(
+                "storage.heap.shortage", () -> (Gauge<Integer>) () -> shortage.level().ordinal());
         registry.gauge("storage.shards", () -> (Gauge<Integer>) shards.all()::size);
         registry.gauge("storage.shards.open", () -> (Gauge<Integer>) open::size);
         registry.gauge("storage.journal.bytes", () -> (Gauge<Long>) journal::bytes);
@@ -304,7 +310,27 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public void heapIsNearlyFull(DoubleSupplier liveShare) {
+        shortage.notice(liveShare);
+    }
+
+    private void giveBackHeap() {
+        for (LocalShard shard : open) {
+            try {
+                shard.giveBackHeap();
+            } catch (IOException | RuntimeException e) {
+                metrics.failures.inc();
+                LOG.error("{} keeps its cache, though the heap is nearly full", shard, e);
+            }
+        }
+        seriesHeap.makeRoom();
+    }
+
+    @Override
     public Optional<String> warning() {
+        if (shortage.level() != HeapShortage.Level.NONE) {
+            return Optional.of(HeapShortage.warning());
+        }
         if (!seriesHeap.isNearlyFull()) {
             return Optional.empty();
         }
@@ -376,6 +402,7 @@ public final class LocalEngine implements Engine {
         }
         closed = true;
         caches.stop();
+        shortage.stop();
         idleFlushes.cancel();
         rests.cancel();
         seriesSweeps.cancel();

@@ -1,6 +1,7 @@
 package io.annealdb.storage.engine;
 
 import io.annealdb.points.Delete;
+import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
@@ -52,6 +53,11 @@ final class ShardOwner implements ShardServices.Owner {
     @Override
     public void checkRoom(long bytes) throws IOException {
         gate.checkRoom(bytes);
+    }
+
+    @Override
+    public void checkHeap(long bytes) throws HeapShortException {
+        gate.checkHeap(bytes);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.annealdb.storage.engine;
 
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.WritesRefusedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   open ◀─▶ cache full: above its limit, and it cannot be flushed; looked at again a second later
  *     ▲
+ *     ├────▶ heap full: as long as {@link HeapShortage} says
  *     └────▶ read-only: less room on the disk than must stay free; open again an eighth above that
  * </pre>
  *
@@ -32,20 +34,28 @@ final class WriteGate {
     private static final int LOOKS_PER_RESERVE = 16;
     private static final long SIZE_PER_RESERVE = 2;
     private static final long SHARE_TO_SPARE = 8;
+    private static final long SMALL_MERGE_SHARE = 4;
 
     private final Directory root;
     private final EngineOptions options;
     private final CacheRelief caches;
+    private final HeapShortage heap;
     private final Cooldown looked;
     private final Cooldown flushFailed;
     private long sinceLook;
     private boolean readOnly;
     private volatile String refusal = "";
 
-    WriteGate(Directory root, EngineOptions options, InstantSource clock, CacheRelief caches) {
+    WriteGate(
+            Directory root,
+            EngineOptions options,
+            InstantSource clock,
+            CacheRelief caches,
+            HeapShortage heap) {
         this.root = root;
         this.options = options;
         this.caches = caches;
+        this.heap = heap;
         this.looked = new Cooldown(clock, LOOK_EVERY);
         this.flushFailed = new Cooldown(clock, LOOK_EVERY);
     }
@@ -57,8 +67,9 @@ final class WriteGate {
      */
     void admit(long bytes) throws WritesRefusedException {
         look(bytes);
-        if (!refusal.isEmpty()) {
-            throw new WritesRefusedException(refusal);
+        String why = standingRefusal();
+        if (!why.isEmpty()) {
+            throw new WritesRefusedException(why);
         }
         relieveCache();
     }
@@ -66,14 +77,20 @@ final class WriteGate {
     /** Why rows are refused now; empty if they are taken. */
     Optional<String> refusal() {
         look(0);
-        if (refusal.isEmpty() && caches.bytes() > options.cacheBytesMax()) {
+        String why = standingRefusal();
+        if (why.isEmpty() && caches.bytes() > options.cacheBytesMax()) {
             try {
                 relieveCache();
             } catch (WritesRefusedException e) {
                 return Optional.of(e.getMessage());
             }
         }
-        return refusal.isEmpty() ? Optional.empty() : Optional.of(refusal);
+        return why.isEmpty() ? Optional.empty() : Optional.of(why);
+    }
+
+    private String standingRefusal() {
+        String ofDisk = refusal;
+        return ofDisk.isEmpty() ? heap.refusal() : ofDisk;
     }
 
     private void relieveCache() throws WritesRefusedException {
@@ -119,6 +136,14 @@ final class WriteGate {
                             + " free; with "
                             + mebibytes(bytes)
                             + " more it would fall below min-free-disk-space. Make room on it.");
+        }
+    }
+
+    /** While the heap is short, small merges alone go on. */
+    void checkHeap(long bytes) throws HeapShortException {
+        if (heap.level() != HeapShortage.Level.NONE
+                && bytes > options.mergeBytesMax() / SMALL_MERGE_SHARE) {
+            throw new HeapShortException(bytes);
         }
     }
 

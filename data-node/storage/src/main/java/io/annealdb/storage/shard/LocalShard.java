@@ -239,6 +239,12 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** Flushes, and lets go of what can be read from its files again. */
+    public void giveBackHeap() throws IOException {
+        state.files().files().forEach(file -> file.file().forgetSections());
+        flush();
+    }
+
     /** What its files take of the heap while they are open, about. */
     long filesHeapBytes() {
         return state.files().files().stream().mapToLong(file -> file.file().heapBytes()).sum();

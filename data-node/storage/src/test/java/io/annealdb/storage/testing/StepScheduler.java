@@ -8,10 +8,12 @@ import java.util.Deque;
 /** Runs what was asked for soon when the test says so, in the test's thread; no clock. */
 public final class StepScheduler implements Scheduler {
     private final Deque<Runnable> soon = new ArrayDeque<>();
+    private final Deque<Runnable> delayed = new ArrayDeque<>();
 
     @Override
     public Task after(Duration delay, Runnable task) {
-        return () -> {};
+        delayed.add(task);
+        return () -> delayed.remove(task);
     }
 
     @Override
@@ -31,8 +33,16 @@ public final class StepScheduler implements Scheduler {
         }
     }
 
+    /** Runs what was asked for after a delay so far, however long that is. */
+    public void runDelayed() {
+        soon.addAll(delayed);
+        delayed.clear();
+        runAll();
+    }
+
     /** Forgets what waits, as a crash does. */
     public void forget() {
+        delayed.clear();
         soon.clear();
     }
 }

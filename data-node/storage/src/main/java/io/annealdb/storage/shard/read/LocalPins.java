@@ -14,7 +14,7 @@ public final class LocalPins implements PinnedFiles {
     private boolean closed;
 
     public LocalPins(Snapshot snapshot) {
-        this.snapshot = snapshot;
+        this.snapshot = snapshot.withoutCaches();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.state;
 
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
@@ -45,6 +46,9 @@ public record ShardServices(
          * @throws IOException if they would take the room that must stay free
          */
         void checkRoom(long bytes) throws IOException;
+
+        /** Asked again and again by a merge that takes so much heap at its end. */
+        void checkHeap(long bytes) throws HeapShortException;
 
         /** Of a compaction, which asks in between whether it is to be given up. */
         RewritePace compactionPace(RewritePace giveUp);

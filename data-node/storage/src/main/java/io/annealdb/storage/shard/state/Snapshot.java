@@ -41,6 +41,14 @@ public record Snapshot(
         return new Snapshot(files, new RowCache(), 0, null, 0, deletes);
     }
 
+    /**
+     * The same without its caches, to be closed in its place. Work that takes long keeps only this:
+     * a cache that it referred to would stay in the heap after its flush, counted by nobody.
+     */
+    public Snapshot withoutCaches() {
+        return ofFiles(files, kept);
+    }
+
     public List<Delete> deletes() {
         return kept.all();
     }

@@ -96,12 +96,14 @@ final class Compaction {
                 .owner()
                 .checkRoom(inputs.stream().mapToLong(file -> file.file().bytes()).sum());
         List<ShardFile> added;
-        try (Snapshot all = shard.snapshot();
+        try (Snapshot all = shard.snapshot().withoutCaches();
                 FileOutput output = new FileOutput(shard)) {
-            new FileMerge(shard.services().index(), ForgottenValues.NONE, shard.compactionPace())
+            new FileMerge(shard.services(), ForgottenValues.NONE, shard.compactionPace())
                     .write(inputs, all.kept(), output.writer());
             added = output.finish(all.kept().size());
-            digest.leaving(all);
+        }
+        try (Snapshot now = shard.snapshot()) {
+            digest.leaving(now);
         }
         List<ShardFile> gone;
         try {

@@ -3,13 +3,13 @@ package io.annealdb.storage.shard.write;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.block.BlockFileWriter;
-import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.Candidate;
 import io.annealdb.storage.shard.read.SeriesReader;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
+import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -24,12 +24,12 @@ final class FileMerge {
     private static final SeriesReader.Wanted EVERYTHING =
             SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE);
 
-    private final SeriesIndex index;
+    private final ShardServices services;
     private final ForgottenValues forgotten;
     private final RewritePace pace;
 
-    FileMerge(SeriesIndex index, ForgottenValues forgotten, RewritePace pace) {
-        this.index = index;
+    FileMerge(ShardServices services, ForgottenValues forgotten, RewritePace pace) {
+        this.services = services;
         this.forgotten = forgotten;
         this.pace = pace;
     }
@@ -39,11 +39,14 @@ final class FileMerge {
         Snapshot inputs = Snapshot.ofFiles(files, deletes);
         SeriesReader reader = new SeriesReader(inputs, false);
         RoaringBitmap ids = inputs.ids(); // known to the index from here on
+        long heapBytes = MergeGroups.heapBytes(files, services.options());
+        services.owner().checkHeap(heapBytes);
         writer.expect(ids.getCardinality());
-        try (SeriesListing all = index.listing()) {
+        try (SeriesListing all = services.index().listing()) {
             IntFunction<SeriesKey> keys = all.keys();
             for (int id : all.inOrder(ids).numbers()) {
                 write(new Candidate(keys.apply(id), id), reader, writer);
+                services.owner().checkHeap(heapBytes);
             }
         }
     }

@@ -128,7 +128,7 @@ final class FullCompaction {
     }
 
     private Outcome merge() throws IOException {
-        try (Snapshot all = shard.snapshot()) {
+        try (Snapshot all = shard.snapshot().withoutCaches()) {
             List<ShardFile> after = new ArrayList<>();
             List<List<ShardFile>> due = new ArrayList<>();
             for (List<ShardFile> group : groups(all.files())) {
@@ -173,7 +173,7 @@ final class FullCompaction {
         try {
             for (List<ShardFile> group : groups) {
                 try (FileOutput output = new FileOutput(shard)) {
-                    new FileMerge(shard.services().index(), forgotten, pace)
+                    new FileMerge(shard.services(), forgotten, pace)
                             .write(group, deletes, output.writer());
                     written.addAll(output.finish(deletes.size()));
                 }

@@ -32,8 +32,12 @@ final class MergeGroups {
 
     /** Whether the heap has room for a merge of these. */
     static boolean fit(List<ShardFile> files, EngineOptions options) {
+        return heapBytes(files, options) <= options.mergeBytesMax();
+    }
+
+    static long heapBytes(List<ShardFile> files, EngineOptions options) {
         List<BlockFile> blocks = files.stream().map(ShardFile::file).toList();
-        return MergeHeap.bytes(blocks, options.rowsPerBlock()) <= options.mergeBytesMax();
+        return MergeHeap.bytes(blocks, options.rowsPerBlock());
     }
 
     /** Whether a full compaction has nothing to merge. */

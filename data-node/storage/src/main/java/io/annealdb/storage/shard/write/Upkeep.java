@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.write;
 
+import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -122,6 +123,8 @@ public final class Upkeep {
     private void run(Merge merge) {
         try {
             merge.run();
+        } catch (HeapShortException e) {
+            LOG.debug("{} is compacted later: {}", shard, e.getMessage());
         } catch (IOException | RuntimeException e) {
             synchronized (this) {
                 refused = true;

@@ -1,4 +1,4 @@
-package io.annealdb.data.query;
+package io.annealdb.data.node;
 
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
@@ -8,7 +8,6 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import javax.management.ListenerNotFoundException;
 import javax.management.NotificationEmitter;
@@ -16,13 +15,13 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Ends a query before the heap is full: whatever a statement gathers, it must not take the node
- * with it. Notified by the JVM after each collection that leaves little free.
+ * Says when the heap is nearly full, so that a query is ended and the engine gives way before the
+ * node ends. Notified by the JVM after each collection that leaves little free.
  *
  * <p>The small collections of G1 leave much of the garbage among old objects to later ones. So
  * their word counts only where next to nothing is free; that of a whole collection counts before.
  */
-public final class HeapWatch implements AutoCloseable {
+final class HeapWatch implements AutoCloseable {
     /** Of the heap's old objects: what live data of an engine does not come to. */
     private static final double FULL = 0.8;
 
@@ -37,16 +36,13 @@ public final class HeapWatch implements AutoCloseable {
             (NotificationEmitter) ManagementFactory.getMemoryMXBean();
     private final NotificationListener listener;
 
-    public HeapWatch(QueryRegistry queries) {
-        List<String> watched = new ArrayList<>();
-        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            long max = pool.getUsage().getMax();
-            // Those for young objects are emptied by each collection.
-            boolean old = pool.isUsageThresholdSupported() && pool.getType() == MemoryType.HEAP;
-            if (old && pool.isCollectionUsageThresholdSupported() && max > 0) {
-                pool.setCollectionUsageThreshold((long) (max * FULL));
-                watched.add(pool.getName());
-            }
+    /**
+     * @param whenNearlyFull called in a thread of the JVM, which it must not keep
+     */
+    HeapWatch(Runnable whenNearlyFull) {
+        List<MemoryPoolMXBean> watched = oldPools();
+        for (MemoryPoolMXBean pool : watched) {
+            pool.setCollectionUsageThreshold((long) (pool.getUsage().getMax() * FULL));
         }
         listener =
                 (notification, none) -> {
@@ -58,12 +54,49 @@ public final class HeapWatch implements AutoCloseable {
                             && isFull(
                                     MemoryNotificationInfo.from(
                                             (CompositeData) notification.getUserData()))) {
-                        queries.endLargest();
+                        whenNearlyFull.run();
                     }
                 };
         if (!watched.isEmpty()) {
             memory.addNotificationListener(listener, null, null);
         }
+    }
+
+    /** Those for young objects are emptied by each collection. */
+    private static List<MemoryPoolMXBean> oldPools() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(
+                        pool ->
+                                pool.getType() == MemoryType.HEAP
+                                        && pool.isUsageThresholdSupported())
+                .filter(
+                        pool ->
+                                pool.isCollectionUsageThresholdSupported()
+                                        && pool.getUsage().getMax() > 0)
+                .toList();
+    }
+
+    /**
+     * Collects all garbage, and returns the share of the room for old objects that stays in use; 0
+     * if the JVM was started so that it ignores the request.
+     */
+    static double liveShare() {
+        long before = collections();
+        System.gc();
+        if (collections() == before) {
+            return 0;
+        }
+        return oldPools().stream()
+                .map(MemoryPoolMXBean::getCollectionUsage)
+                .mapToDouble(left -> left.getUsed() / (double) left.getMax())
+                .max()
+                .orElse(0);
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(collector -> collector.getCollectionCount())
+                .sum();
     }
 
     private static boolean isFull(MemoryNotificationInfo old) {

@@ -9,7 +9,6 @@ import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -72,16 +71,12 @@ final class DirtyCells {
      *     null if the shard is small
      */
     void markOverlaps(Snapshot snapshot, SharedSums sums) {
-        if (snapshot.files().size() < 2) {
+        RoaringBitmap shared = OverlappingSeries.of(snapshot.files());
+        if (shared.isEmpty()) {
             return;
         }
-        RoaringBitmap seen = new RoaringBitmap();
-        RoaringBitmap shared = new RoaringBitmap();
-        for (ShardFile file : snapshot.files()) {
-            shared.or(RoaringBitmap.and(seen, file.file().ids()));
-            seen.or(file.file().ids());
-        }
-        boolean few = shared.getLongCardinality() < seen.getLongCardinality() / SHARED_PART;
+        long series = snapshot.withoutCaches().ids().getLongCardinality();
+        boolean few = shared.getLongCardinality() < series / SHARED_PART;
         index.forEachKey(shared, (key, id) -> markOverlaps(snapshot, key, id, few ? sums : null));
     }
 

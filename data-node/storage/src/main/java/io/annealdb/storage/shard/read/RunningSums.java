@@ -241,7 +241,10 @@ final class RunningSums {
         return false;
     }
 
-    /** The newest time of a series in files and in what was counted of caches. */
+    /**
+     * The newest time of a series in files and in what was counted of caches; files that end before
+     * all its rows in the cache are left out.
+     */
     private static long newestBefore(Snapshot snapshot, RowCache cache, CachedSeries series) {
         long newest = series.digestedMax();
         for (Snapshot.Part part : snapshot.caches()) {
@@ -254,9 +257,10 @@ final class RunningSums {
         }
         for (ShardFile file : snapshot.files()) {
             BlockFile blocks = file.file();
-            int first = blocks.firstBlock(series.id());
-            int end = first < 0 ? first : blocks.endBlock(series.id());
-            for (int block = first; block < end; block++) {
+            boolean apart = blocks.summary().maxTime() < series.minTime();
+            int place = apart ? -1 : blocks.place(series.id());
+            int end = place < 0 ? 0 : blocks.firstBlockAt(place + 1);
+            for (int block = place < 0 ? 0 : blocks.firstBlockAt(place); block < end; block++) {
                 newest = Math.max(newest, blocks.maxTime(block));
             }
         }

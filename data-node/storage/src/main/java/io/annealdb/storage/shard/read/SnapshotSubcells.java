@@ -90,7 +90,7 @@ final class SnapshotSubcells {
 
     /** Series of which files may hold values that others of their values hide. */
     private RoaringBitmap overlapping() {
-        RoaringBitmap found = new RoaringBitmap();
+        RoaringBitmap found = OverlappingSeries.of(snapshot.files());
         List<Delete> deletes = snapshot.deletes();
         for (ShardFile file : snapshot.files()) {
             for (int i = file.entry().deletesApplied(); i < deletes.size(); i++) {
@@ -100,20 +100,6 @@ final class SnapshotSubcells {
                 }
             }
         }
-        RoaringBitmap seen = new RoaringBitmap();
-        RoaringBitmap inTwo = new RoaringBitmap();
-        for (ShardFile file : snapshot.files()) {
-            inTwo.or(RoaringBitmap.and(seen, file.file().ids()));
-            seen.or(file.file().ids());
-        }
-        inTwo.andNot(found);
-        SeriesPlaces places = new SeriesPlaces(snapshot);
-        inTwo.forEach(
-                (int id) -> {
-                    if (overlaps(places, id)) {
-                        found.add(id);
-                    }
-                });
         return found;
     }
 
@@ -123,29 +109,6 @@ final class SnapshotSubcells {
             part.cache().forEachSeries(series -> cached.add(series.id()));
         }
         return cached;
-    }
-
-    /** Whether the times of a series in two files overlap. */
-    private boolean overlaps(SeriesPlaces places, int id) {
-        places.find(id);
-        List<ShardFile> files = snapshot.files();
-        long[] first = new long[files.size()];
-        long[] last = new long[files.size()];
-        for (int file = 0; file < first.length; file++) {
-            BlockFile blocks = files.get(file).file();
-            first[file] = Long.MAX_VALUE;
-            last[file] = Long.MIN_VALUE;
-            for (int block = places.firstBlock(file); block < places.endBlock(file); block++) {
-                first[file] = Math.min(first[file], blocks.minTime(block));
-                last[file] = Math.max(last[file], blocks.maxTime(block));
-            }
-            for (int other = 0; other < file; other++) {
-                if (first[file] <= last[other] && first[other] <= last[file]) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /**

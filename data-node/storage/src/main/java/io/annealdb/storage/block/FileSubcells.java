@@ -32,7 +32,7 @@ public final class FileSubcells {
         }
 
         /**
-         * @param sums to add to, empty
+         * @param sums to add to
          */
         public Builder(int series, SubcellSums sums) {
             this.sums = sums;
@@ -57,6 +57,11 @@ public final class FileSubcells {
     /** Sums that nobody may change. */
     public SubcellSums sums() {
         return sums;
+    }
+
+    /** The same with empty sums, for one who has added them to those of other files. */
+    public FileSubcells withoutSums() {
+        return new FileSubcells(prefixBits, prefixes, SubcellSums.ofBits(sums.bits()));
     }
 
     public int seriesCount() {

@@ -63,7 +63,7 @@ final class SnapshotSubcells {
 
     /**
      * @param ofFiles in the order of the snapshot's files; all of the geometry
-     * @param sums to add to, empty, and no finer than those of the files
+     * @param sums the own sums of all files together; they are corrected
      * @return empty if too much would have to be corrected
      */
     static Optional<SnapshotSubcells> of(
@@ -79,7 +79,7 @@ final class SnapshotSubcells {
         if (overlapping.getLongCardinality() > overlappingMax) {
             return Optional.empty();
         }
-        ofFiles.forEach(file -> sums.add(file.sums()));
+
         subcells.correct(RoaringBitmap.or(overlapping, subcells.cached()), overlapping);
         return Optional.of(subcells);
     }

@@ -50,33 +50,39 @@ public final class SubcellReader {
                 || files.stream().anyMatch(file -> file.file().summary().geometry() != check)) {
             return Optional.empty();
         }
-        int bits = SubcellSums.forSeries(snapshot.ids().getLongCardinality()).bits();
+        // One sum for all files: that of each takes a MiB, however many files there are.
+        SubcellSums sums =
+                SubcellSums.ofBits(
+                        SubcellSums.forSeries(snapshot.ids().getLongCardinality()).bits());
         FileSubcells[] subcells = new FileSubcells[files.size()];
         boolean all = true;
         for (int i = 0; i < subcells.length; i++) {
             if (isLarge(files.get(i))) {
-                subcells[i] = files.get(i).file().subcells().orElse(null);
-                if (subcells[i] == null) {
+                Optional<FileSubcells> stored = files.get(i).file().subcells();
+                if (stored.isEmpty()) {
                     writeSoon(files.get(i));
                     all = false;
                 } else {
-                    bits = Math.min(bits, subcells[i].sums().bits());
+                    sums = added(sums, stored.get().sums());
+                    subcells[i] = stored.get().withoutSums();
                 }
             }
         }
         for (int i = 0; all && i < subcells.length; i++) {
             if (subcells[i] == null) {
-                subcells[i] = read(files.get(i), SubcellSums.ofBits(bits));
+                subcells[i] = read(files.get(i), sums).withoutSums();
             }
         }
         return all
-                ? SnapshotSubcells.of(
-                        snapshot,
-                        geometry,
-                        services.index(),
-                        List.of(subcells),
-                        SubcellSums.ofBits(bits))
+                ? SnapshotSubcells.of(snapshot, geometry, services.index(), List.of(subcells), sums)
                 : Optional.empty();
+    }
+
+    /** Cut as coarsely as the coarser of both; may be the first, changed. */
+    private static SubcellSums added(SubcellSums sums, SubcellSums more) {
+        SubcellSums both = more.bits() < sums.bits() ? sums.folded(more.bits()) : sums;
+        both.add(more);
+        return both;
     }
 
     private boolean isLarge(ShardFile file) {

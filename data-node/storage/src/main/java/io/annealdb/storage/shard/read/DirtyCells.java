@@ -71,7 +71,7 @@ final class DirtyCells {
      *     null if the shard is small
      */
     void markOverlaps(Snapshot snapshot, SharedSums sums) {
-        RoaringBitmap shared = OverlappingSeries.of(snapshot.files());
+        RoaringBitmap shared = OverlappingSeries.of(snapshot);
         if (shared.isEmpty()) {
             return;
         }

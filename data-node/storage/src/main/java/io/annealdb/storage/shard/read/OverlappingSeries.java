@@ -1,9 +1,8 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.storage.block.BlockFile;
-import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.shard.state.ShardFile;
-import java.util.List;
+import io.annealdb.storage.shard.state.Snapshot;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -12,24 +11,24 @@ import org.roaringbitmap.RoaringBitmap;
  */
 final class OverlappingSeries {
     private final BlockFile[] files;
-    private final SeriesFinder[] finders;
+    private final SeriesPlaces places;
 
     /** Of the series that is looked at, in the files that have it. */
     private final long[] first;
 
     private final long[] last;
 
-    private OverlappingSeries(List<ShardFile> of) {
-        files = of.stream().map(ShardFile::file).toArray(BlockFile[]::new);
-        finders = of.stream().map(file -> file.file().finder()).toArray(SeriesFinder[]::new);
+    private OverlappingSeries(Snapshot snapshot) {
+        files = snapshot.files().stream().map(ShardFile::file).toArray(BlockFile[]::new);
+        places = new SeriesPlaces(snapshot);
         first = new long[files.length];
         last = new long[files.length];
     }
 
-    static RoaringBitmap of(List<ShardFile> files) {
+    static RoaringBitmap of(Snapshot snapshot) {
         RoaringBitmap found = new RoaringBitmap();
-        if (files.size() > 1) {
-            OverlappingSeries search = new OverlappingSeries(files);
+        if (snapshot.files().size() > 1) {
+            OverlappingSeries search = new OverlappingSeries(snapshot);
             PeekableIntIterator each = search.inTwoFiles().getIntIterator();
             while (each.hasNext()) {
                 int id = each.next();
@@ -59,13 +58,12 @@ final class OverlappingSeries {
     }
 
     private boolean overlaps(int id) {
+        places.find(id);
         int count = 0;
         for (int file = 0; file < files.length; file++) {
-            int place = finders[file].place(id);
-            if (place < 0) {
+            if (!readTimes(file, count)) {
                 continue;
             }
-            readTimes(files[file], place, count);
             for (int other = 0; other < count; other++) {
                 if (first[count] <= last[other] && first[other] <= last[count]) {
                     return true;
@@ -76,13 +74,15 @@ final class OverlappingSeries {
         return false;
     }
 
-    private void readTimes(BlockFile file, int place, int into) {
+    /** False if the file has nothing of the series. */
+    private boolean readTimes(int file, int into) {
         first[into] = Long.MAX_VALUE;
         last[into] = Long.MIN_VALUE;
-        int end = file.firstBlockAt(place + 1);
-        for (int block = file.firstBlockAt(place); block < end; block++) {
-            first[into] = Math.min(first[into], file.minTime(block));
-            last[into] = Math.max(last[into], file.maxTime(block));
+        int end = places.endBlock(file);
+        for (int block = places.firstBlock(file); block < end; block++) {
+            first[into] = Math.min(first[into], files[file].minTime(block));
+            last[into] = Math.max(last[into], files[file].maxTime(block));
         }
+        return end > 0;
     }
 }

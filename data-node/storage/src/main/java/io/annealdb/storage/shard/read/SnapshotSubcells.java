@@ -90,7 +90,7 @@ final class SnapshotSubcells {
 
     /** Series of which files may hold values that others of their values hide. */
     private RoaringBitmap overlapping() {
-        RoaringBitmap found = OverlappingSeries.of(snapshot.files());
+        RoaringBitmap found = OverlappingSeries.of(snapshot);
         List<Delete> deletes = snapshot.deletes();
         for (ShardFile file : snapshot.files()) {
             for (int i = file.entry().deletesApplied(); i < deletes.size(); i++) {

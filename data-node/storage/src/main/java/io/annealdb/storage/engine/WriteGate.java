@@ -93,6 +93,10 @@ final class WriteGate {
         return ofDisk.isEmpty() ? heap.refusal() : ofDisk;
     }
 
+    /**
+     * Only a flush that fails refuses. After one that did not, what is above the limit is a batch
+     * of each other writer at most, and these wait for the next.
+     */
     private void relieveCache() throws WritesRefusedException {
         if (caches.bytes() <= options.cacheBytesMax()) {
             return;
@@ -101,6 +105,7 @@ final class WriteGate {
         if (flushFailed.isOver()) {
             try {
                 caches.flushLargest();
+                return;
             } catch (IOException e) {
                 flushFailed.begin();
                 why = ": " + e.getMessage();
@@ -114,7 +119,7 @@ final class WriteGate {
                             + held
                             + "/"
                             + options.cacheBytesMax()
-                            + "): the cache cannot be written into block files as fast as rows come"
+                            + "): the cache cannot be written into block files"
                             + why
                             + ". Look at the node's log and disk, or raise [data]"
                             + " cache-max-memory-size.");

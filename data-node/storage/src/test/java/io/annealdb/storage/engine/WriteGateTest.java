@@ -26,7 +26,14 @@ import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Writes are refused before memory or disk runs out, nothing is lost, and they go on. */
@@ -171,6 +178,32 @@ class WriteGateTest {
         broken[0] = false;
         millis += 1_000;
         store(10);
+        assertHolds();
+    }
+
+    @Test
+    void aWriterIsNotRefusedBecauseOthersFillTheCacheDuringItsFlush() throws Exception {
+        open(disk, new TestOptions().cacheBytesMax(5_000).build());
+        List<Callable<Void>> writers = new ArrayList<>();
+        for (int writer = 0; writer < 16; writer++) {
+            List<Rows> batches = Stream.generate(() -> rows.mixed(60)).limit(30).toList();
+            batches.forEach(model::store);
+            writers.add(
+                    () -> {
+                        for (Rows batch : batches) {
+                            shard.store(batch);
+                        }
+                        return null;
+                    });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Void> writer : threads.invokeAll(writers)) {
+                writer.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
         assertHolds();
     }
 

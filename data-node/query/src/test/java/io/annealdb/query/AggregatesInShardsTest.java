@@ -2,6 +2,9 @@ package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +71,28 @@ class AggregatesInShardsTest {
         FakeCluster cluster = cluster(2);
         assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");
         assertThat(cluster.totals()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sum(f)", "mean(f)", "sum(f), last(f)"})
+    void floatsOfASeriesAddUpAlikeInWhicheverShardItLies(String calls) {
+        Set<String> answers = new HashSet<>();
+        for (int shards = 1; shards <= 4; shards++) {
+            FakeCluster cluster = new FakeCluster(100, shards, 4).create("db");
+            Random random = new Random(1);
+            for (int row = 0; row < 600; row++) {
+                cluster.write(
+                        "db",
+                        "m,h=h"
+                                + row % 20
+                                + " f="
+                                + random.nextInt(10_000) / 100.0
+                                + " "
+                                + row / 20 * 30);
+            }
+            answers.add(Answer.of(cluster, "SELECT " + calls + " FROM m GROUP BY h"));
+        }
+        assertThat(answers).singleElement().asString().contains("h19");
     }
 
     @Test

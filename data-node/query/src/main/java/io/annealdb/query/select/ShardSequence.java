@@ -33,13 +33,24 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
         return new ShardSequence(sources, sources.size(), source -> false);
     }
 
-    /** InfluxDB's order of shards: what floats add up to depends on it in the last digit. */
+    /**
+     * InfluxDB's order of shards: what floats add up to depends on it in the last digit. Its first
+     * shard is all shards of the first group here, so a series sums alike in whichever it lies.
+     */
     static List<SeriesSource> firstThenLast(List<SeriesSource> sources) {
         List<SeriesSource> order = new ArrayList<>(sources);
-        if (order.size() > 2) {
-            Collections.reverse(order.subList(1, order.size()));
+        int first = Math.min(1, order.size());
+        while (first < order.size() && areOfOneGroup(order.get(0), order.get(first))) {
+            first++;
         }
+        Collections.reverse(order.subList(first, order.size()));
         return order;
+    }
+
+    private static boolean areOfOneGroup(SeriesSource one, SeriesSource other) {
+        return one instanceof ShardSource shard
+                && other instanceof ShardSource another
+                && shard.times().equals(another.times());
     }
 
     /**

@@ -266,9 +266,12 @@ public final class RowCache {
     /** The numbers of its series; shared, not to be changed. */
     public RoaringBitmap ids() {
         RoaringBitmap known = ids;
-        if (known.getCardinality() < series.size()) {
-            RoaringBitmap all = new RoaringBitmap();
-            forEachSeries(each -> all.add(each.id()));
+        int count = series.size();
+        if (known.getCardinality() < count) {
+            RoaringBitmap all = known.clone();
+            for (int next = known.getCardinality(); next < count; next++) {
+                all.add(series.get(next).id());
+            }
             all.runOptimize();
             ids = all;
             return all;

@@ -38,7 +38,12 @@ public final class KeysInMemory {
         return number >= first && number < first + size;
     }
 
-    /** Tells those among some series. */
+    /** Those of its series that are among some. */
+    RoaringBitmap among(RoaringBitmap some) {
+        return RoaringBitmap.and(some, RoaringBitmap.bitmapOfRange(first, (long) first + size));
+    }
+
+    /** Visits those among some series. */
     void forEach(RoaringBitmap some, KeyVisitor visitor) {
         PeekableIntIterator each = some.getIntIterator();
         each.advanceIfNeeded(first);

@@ -183,14 +183,19 @@ final class NamePostings implements Names {
 
     @Override
     public RoaringBitmap matching(TextPattern pattern) {
-        List<Prefix> prefixes = pattern.prefixes();
         IntStream candidates =
-                prefixes.size() < count && Iterables.all(prefixes, Prefix::whole)
-                        ? prefixes.stream().mapToInt(prefix -> find(prefix.text()))
+                triedBy(pattern) < count
+                        ? pattern.prefixes().stream().mapToInt(prefix -> find(prefix.text()))
                         : IntStream.range(0, count);
         RoaringBitmap found = new RoaringBitmap();
         candidates.filter(at -> at >= 0 && pattern.find(name(at))).forEach(at -> addTo(found, at));
         return found;
+    }
+
+    @Override
+    public int triedBy(TextPattern pattern) {
+        List<Prefix> prefixes = pattern.prefixes();
+        return Iterables.all(prefixes, Prefix::whole) ? Math.min(count, prefixes.size()) : count;
     }
 
     @Override

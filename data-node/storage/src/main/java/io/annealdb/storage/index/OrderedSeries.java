@@ -1,68 +1,62 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.storage.series.FileSubset;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
 import io.annealdb.storage.series.MergedWalk;
-import io.annealdb.storage.series.SeriesFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.roaringbitmap.RoaringBitmap;
+import java.util.function.IntFunction;
 
 /**
- * Some series of a {@link SeriesListing} in the order of their keys. Files have that order; the few
- * that they share little with, and what is in memory, are sorted. For any thread.
+ * Some series of a {@link SeriesListing} in the order of their keys. It holds no key: a statement
+ * keeps one for each of its shards. For any thread.
  */
 public final class OrderedSeries {
-    /** Of so many series of a file one must be asked for, or their keys are sorted instead. */
-    private static final int SHARE_MIN = 64;
-
-    /** Places where each file may be cut, for each part. */
+    /** Places where the series may be cut, for each part. */
     private static final int CUTS_A_PART = 8;
 
-    private record Numbered(SeriesKey key, int id) {}
-
-    private record Shared(SeriesFile file, RoaringBitmap some) {}
-
-    private final List<Shared> files = new ArrayList<>();
-    private final List<Numbered> sorted;
+    private final List<FileSubset> stored;
+    private final int[] inMemory;
+    private final IntFunction<SeriesKey> keys;
     private final int count;
 
-    OrderedSeries(List<KeysInMemory> newest, List<SeriesFile> all, RoaringBitmap some) {
-        count = some.getCardinality();
-        List<Numbered> others = new ArrayList<>();
-        newest.forEach(keys -> keys.forEach(some, (key, id) -> others.add(new Numbered(key, id))));
-        for (SeriesFile file : all) {
-            RoaringBitmap here = RoaringBitmap.and(some, file.numbers());
-            if (here.getLongCardinality() < file.numbers().getLongCardinality() / SHARE_MIN) {
-                file.forEach(here, null, (key, id) -> others.add(new Numbered(key, id)));
-            } else if (!here.isEmpty()) {
-                files.add(new Shared(file, here));
-            }
+    /**
+     * @param inMemory the numbers of those that are in no file, in order
+     * @param keys of these
+     */
+    OrderedSeries(List<FileSubset> stored, int[] inMemory, IntFunction<SeriesKey> keys) {
+        this.stored = stored;
+        this.inMemory = inMemory;
+        this.keys = keys;
+        int all = inMemory.length;
+        for (FileSubset subset : stored) {
+            all += subset.size();
         }
-        sorted = KeySort.sorted(others, each -> each.key.bytes());
+        this.count = all;
     }
 
     public KeyWalk walk(KeyRange range) {
         List<KeyWalk> walks = new ArrayList<>();
-        files.forEach(shared -> walks.add(KeyWalk.of(shared.file, shared.some, range)));
-        walks.add(
-                new SortedWalk(
-                        sorted.subList(
-                                range.from() == null ? 0 : placeOf(range.from()),
-                                range.to() == null ? sorted.size() : placeOf(range.to()))));
-        return new MergedWalk(walks);
+        stored.forEach(subset -> walks.add(subset.walk(range)));
+        if (inMemory.length > 0) {
+            walks.add(
+                    new MemoryWalk(
+                            range.from() == null ? 0 : placeOf(range.from()),
+                            range.to() == null ? inMemory.length : placeOf(range.to())));
+        }
+        return walks.size() == 1 ? walks.get(0) : new MergedWalk(walks);
     }
 
-    /** How many of those that were sorted are before a key. */
+    /** How many of those in memory are before a key. */
     private int placeOf(byte[] key) {
         int low = 0;
-        int high = sorted.size();
+        int high = inMemory.length;
         while (low < high) {
             int middle = low + high >>> 1;
-            if (Arrays.compareUnsigned(sorted.get(middle).key.bytes(), key) < 0) {
+            if (Arrays.compareUnsigned(keys.apply(inMemory[middle]).bytes(), key) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -73,26 +67,22 @@ public final class OrderedSeries {
 
     /** Their numbers. */
     public int[] numbers() {
+        if (stored.isEmpty()) {
+            return inMemory.clone();
+        }
         int[] numbers = new int[count];
         KeyWalk walk = walk(KeyRange.ALL);
-        int found = 0;
-        while (walk.next()) {
-            numbers[found++] = walk.number();
+        for (int found = 0; walk.next(); found++) {
+            numbers[found] = walk.number();
         }
-        return found == count ? numbers : Arrays.copyOf(numbers, found);
+        return numbers;
     }
 
     /**
      * Ranges that follow one another, with about as many series in each; fewer if these are few.
      */
     public List<KeyRange> parts(int partsMax) {
-        List<byte[]> cuts = new ArrayList<>();
-        files.forEach(
-                shared -> {
-                    long share = CUTS_A_PART * (long) partsMax * shared.some.getLongCardinality();
-                    cuts.addAll(shared.file.cuts((int) (share / Math.max(1, count))));
-                });
-        cuts.sort(Arrays::compareUnsigned);
+        List<byte[]> cuts = partsMax == 1 ? List.of() : cuts(CUTS_A_PART * partsMax);
         int parts = Math.min(partsMax, cuts.size() + 1);
         List<KeyRange> ranges = new ArrayList<>();
         byte[] from = null;
@@ -104,23 +94,44 @@ public final class OrderedSeries {
         return ranges;
     }
 
-    /** Over series whose keys are in memory. */
-    private static final class SortedWalk implements KeyWalk {
-        private final List<Numbered> series;
-        private int at = -1;
+    /** Sorted; each source gives its share of them. */
+    private List<byte[]> cuts(long countMax) {
+        List<byte[]> cuts = new ArrayList<>();
+        stored.forEach(
+                subset -> cuts.addAll(subset.cuts((int) (countMax * subset.size() / count))));
+        long ofMemory = countMax * inMemory.length / Math.max(1, count);
+        for (int cut = 1; cut <= ofMemory; cut++) {
+            cuts.add(
+                    keys.apply(inMemory[(int) ((long) inMemory.length * cut / (ofMemory + 1))])
+                            .bytes());
+        }
+        cuts.sort(Arrays::compareUnsigned);
+        return cuts;
+    }
 
-        SortedWalk(List<Numbered> series) {
-            this.series = series;
+    /** Over some of the series whose keys are in memory. */
+    private final class MemoryWalk implements KeyWalk {
+        private final int end;
+        private int next;
+        private SeriesKey series;
+
+        MemoryWalk(int from, int end) {
+            this.next = from;
+            this.end = end;
         }
 
         @Override
         public boolean next() {
-            return ++at < series.size();
+            if (next >= end) {
+                return false;
+            }
+            series = keys.apply(inMemory[next++]);
+            return true;
         }
 
         @Override
         public byte[] key() {
-            return series.get(at).key.bytes();
+            return series.bytes();
         }
 
         @Override
@@ -130,7 +141,12 @@ public final class OrderedSeries {
 
         @Override
         public int number() {
-            return series.get(at).id;
+            return inMemory[next - 1];
+        }
+
+        @Override
+        public SeriesKey series() {
+            return series;
         }
     }
 }

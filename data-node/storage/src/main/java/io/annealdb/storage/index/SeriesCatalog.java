@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.PatternMatches;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
@@ -39,6 +40,7 @@ final class SeriesCatalog {
     private final Object lock;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
+    private final PatternMatches matches = new PatternMatches();
 
     SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone) {
         this.lock = lock;
@@ -95,7 +97,25 @@ final class SeriesCatalog {
     /** Numbers of the series that match; a bitmap of the caller's own. */
     RoaringBitmap select(SeriesPredicate predicate) {
         RoaringBitmap found = new RoaringBitmap();
-        forEachSet(set -> found.or(Selection.of(predicate, set)));
+        forEachSet(set -> found.or(new Selection(set, matches).of(predicate, set.numbers())));
+        return withoutGone(found);
+    }
+
+    /** The same of some series alone. */
+    RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
+        RoaringBitmap found = new RoaringBitmap();
+        forEachSet(
+                set -> {
+                    if (RoaringBitmap.intersects(among, set.numbers())) {
+                        found.or(
+                                RoaringBitmap.and(
+                                        among, new Selection(set, matches).of(predicate, among)));
+                    }
+                });
+        return withoutGone(found);
+    }
+
+    private RoaringBitmap withoutGone(RoaringBitmap found) {
         synchronized (lock) {
             found.andNot(gone.numbers());
         }

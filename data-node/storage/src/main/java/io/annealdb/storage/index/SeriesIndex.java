@@ -450,6 +450,16 @@ public final class SeriesIndex implements Closeable {
         return catalog.select(predicate);
     }
 
+    /** The same of some series alone, as those of a shard: the cost goes with these. */
+    public RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
+        return catalog.select(predicate, among);
+    }
+
+    /** Whether some series have left the memory. */
+    public synchronized boolean hasFiles() {
+        return !numbers.files().isEmpty();
+    }
+
     /** By measurement: the tags that some series have. */
     public SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some) {
         return catalog.tagKeys(some);

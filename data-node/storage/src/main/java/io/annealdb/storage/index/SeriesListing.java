@@ -1,13 +1,19 @@
 package io.annealdb.storage.index;
 
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
-import io.annealdb.storage.series.KeyReader;
+import io.annealdb.storage.series.FileSubset;
+import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyVisitor;
+import io.annealdb.storage.series.KeyWalk;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.Closeable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -40,36 +46,48 @@ public final class SeriesListing implements Closeable {
         return sketch;
     }
 
-    /** Some series, in the order of their keys; without those that came later. */
-    public OrderedSeries inOrder(RoaringBitmap some) {
-        return new OrderedSeries(newest, files, some);
+    /**
+     * Some series, in the order of their keys; without those that came later.
+     *
+     * @param sorter puts numbers of series into that order; is given those that are in no file
+     */
+    public OrderedSeries inOrder(RoaringBitmap some, UnaryOperator<int[]> sorter) {
+        RoaringBitmap inMemory = new RoaringBitmap();
+        newest.forEach(keys -> inMemory.or(keys.among(some)));
+        return new OrderedSeries(subsets(some), sorter.apply(inMemory.toArray()), this::key);
     }
 
-    /** Gives the keys of numbers that are here, fastest in their order. For one thread. */
-    public IntFunction<SeriesKey> keys() {
-        return new Keys()::of;
+    private List<FileSubset> subsets(RoaringBitmap some) {
+        List<FileSubset> subsets = new ArrayList<>();
+        files.forEach(file -> file.subset(some).ifPresent(subsets::add));
+        return subsets;
     }
 
-    private final class Keys {
-        private final List<KeyReader> readers = files.stream().map(SeriesFile::keyReader).toList();
-        private KeyReader last;
-
-        SeriesKey of(int number) {
-            if (last != null && last.isNext(number)) {
-                return last.key(number);
+    /** The key of a number that is here. */
+    public SeriesKey key(int number) {
+        for (KeysInMemory keys : newest) {
+            if (keys.has(number)) {
+                return keys.key(number);
             }
-            for (int file = 0; file < readers.size(); file++) {
-                if (files.get(file).numbers().contains(number)) {
-                    last = readers.get(file);
-                    return last.key(number);
+        }
+        return Iterables.find(files, file -> file.numbers().contains(number)).key(number);
+    }
+
+    /**
+     * Gives the keys of some series to one thread: fastest if each is asked for, in their order.
+     */
+    public IntFunction<SeriesKey> keysInOrder(RoaringBitmap some) {
+        List<FileSubset> subsets = subsets(some);
+        List<KeyWalk> walks = Each.map(subsets, subset -> subset.walk(KeyRange.ALL));
+        return number -> {
+            for (int file = 0; file < walks.size(); file++) {
+                KeyWalk walk = walks.get(file);
+                if (subsets.get(file).has(number) && walk.next() && walk.number() == number) {
+                    return walk.series();
                 }
             }
-            return newest.stream()
-                    .filter(keys -> keys.has(number))
-                    .findFirst()
-                    .orElseThrow()
-                    .key(number);
-        }
+            return key(number);
+        };
     }
 
     @Override

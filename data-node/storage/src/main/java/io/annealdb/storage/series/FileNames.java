@@ -48,9 +48,23 @@ final class FileNames implements Names {
 
     @Override
     public int size() {
-        byte[] end = Terms.named(start, AFTER_ALL);
-        int first = table.chunkOf(start, start.length, 0);
+        return countFrom(start);
+    }
+
+    /** How many terms begin with some bytes, about. */
+    private int countFrom(byte[] begin) {
+        byte[] end = Terms.named(begin, AFTER_ALL);
+        int first = table.chunkOf(begin, begin.length, 0);
         return (table.chunkOf(end, end.length, first) - first) * CHUNK_NAMES;
+    }
+
+    @Override
+    public int triedBy(TextPattern pattern) {
+        long count = 0;
+        for (Prefix prefix : pattern.prefixes()) {
+            count += prefix.whole() ? 1 : countFrom(Terms.named(start, prefix.text()));
+        }
+        return (int) Math.min(count, size());
     }
 
     @Override

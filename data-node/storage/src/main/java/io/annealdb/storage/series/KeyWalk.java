@@ -1,6 +1,6 @@
 package io.annealdb.storage.series;
 
-import org.roaringbitmap.RoaringBitmap;
+import io.annealdb.points.SeriesKey;
 
 /** Walks over some series in the order of their keys. For one thread. */
 public interface KeyWalk {
@@ -14,46 +14,8 @@ public interface KeyWalk {
 
     int number();
 
-    /**
-     * Those of a file.
-     *
-     * @param range of keys
-     */
-    static KeyWalk of(SeriesFile file, RoaringBitmap some, KeyRange range) {
-        TableCursor cursor = file.keyCursor();
-        boolean all = some.contains(file.numbers());
-        return new KeyWalk() {
-            private boolean begun;
-
-            @Override
-            public boolean next() {
-                boolean more =
-                        begun || range.from() == null
-                                ? cursor.next()
-                                : cursor.seek(range.from(), range.from().length);
-                begun = true;
-                while (more && !all && !some.contains(cursor.number())) {
-                    more = cursor.next();
-                }
-                return more
-                        && (range.to() == null
-                                || cursor.compareTo(range.to(), range.to().length) < 0);
-            }
-
-            @Override
-            public byte[] key() {
-                return cursor.key();
-            }
-
-            @Override
-            public int length() {
-                return cursor.length();
-            }
-
-            @Override
-            public int number() {
-                return cursor.number();
-            }
-        };
+    /** The key, made for the caller. */
+    default SeriesKey series() {
+        return SeriesKey.ofCanonical(key(), 0, length());
     }
 }

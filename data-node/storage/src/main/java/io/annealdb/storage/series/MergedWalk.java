@@ -1,5 +1,6 @@
 package io.annealdb.storage.series;
 
+import io.annealdb.points.SeriesKey;
 import java.util.Arrays;
 import java.util.List;
 
@@ -77,5 +78,10 @@ public final class MergedWalk implements KeyWalk {
     @Override
     public int number() {
         return heap[0].number();
+    }
+
+    @Override
+    public SeriesKey series() {
+        return heap[0].series();
     }
 }

@@ -14,11 +14,14 @@ public interface Names {
     /** The series of all names that match; a bitmap of the caller's own. */
     RoaringBitmap matching(TextPattern pattern);
 
+    /** How many names {@link #matching} tries, about. */
+    int triedBy(TextPattern pattern);
+
     /** The series that have any; not to be changed. */
     RoaringBitmap ofAll();
 
     /**
-     * Tells each name that one of some series has.
+     * Visits each name that one of some series has.
      *
      * @param after names up to this one may be left out; null for none
      */

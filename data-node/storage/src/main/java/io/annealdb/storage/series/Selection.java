@@ -1,42 +1,88 @@
 package io.annealdb.storage.series;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
 import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
-/** Finds the series that a predicate means by their names, so that none is looked at. */
+/**
+ * Finds the series of a set that a predicate means, by their names. A regular expression comes
+ * last: where the series that are still in question are few, and the names many, it is tried on
+ * their keys.
+ */
 public final class Selection {
-    private Selection() {}
+    /** Trying the key of a series costs about as much as trying so many names. */
+    private static final int KEY_COST = 6;
 
-    /** Exactly those of a set that match; a bitmap of the caller's own. */
-    public static RoaringBitmap of(SeriesPredicate predicate, SeriesSet series) {
+    /** Fewer names are tried again each time. */
+    private static final int REMEMBERED_MIN = 256;
+
+    private final SeriesSet series;
+    private final PatternMatches matches;
+
+    /**
+     * @param matches of the set's database
+     */
+    public Selection(SeriesSet series, PatternMatches matches) {
+        this.series = series;
+        this.matches = matches;
+    }
+
+    /** Whether a predicate has a regular expression that is more than a list of names. */
+    public static boolean searches(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.TagMatches tag) {
+            return searches(tag.pattern());
+        }
+        if (predicate instanceof SeriesPredicate.MeasurementMatches measurement) {
+            return searches(measurement.pattern());
+        }
+        if (predicate instanceof SeriesPredicate.Not not) {
+            return searches(not.inner());
+        }
+        if (predicate instanceof SeriesPredicate.All all) {
+            return Iterables.any(all.parts(), Selection::searches);
+        }
+        return predicate instanceof SeriesPredicate.Any any
+                && Iterables.any(any.parts(), Selection::searches);
+    }
+
+    private static boolean searches(TextPattern pattern) {
+        return !Iterables.all(pattern.prefixes(), Prefix::whole);
+    }
+
+    /**
+     * Series of the set; a bitmap of the caller's own.
+     *
+     * @param among of these it has exactly those that match; of others it says nothing
+     */
+    public RoaringBitmap of(SeriesPredicate predicate, RoaringBitmap among) {
         if (predicate instanceof SeriesPredicate.MeasurementIs is) {
             return series.measurements().of(is.name());
         }
-        if (predicate instanceof SeriesPredicate.MeasurementMatches matches) {
-            return series.measurements().matching(matches.pattern());
+        if (predicate instanceof SeriesPredicate.MeasurementMatches measurement) {
+            return matching(predicate, series.measurements(), measurement.pattern(), among);
         }
         if (predicate instanceof SeriesPredicate.SeriesIs is) {
             int number = series.find(is.key());
             return number < 0 ? new RoaringBitmap() : RoaringBitmap.bitmapOf(number);
         }
         if (predicate instanceof SeriesPredicate.TagIs is) {
-            return is.value().isEmpty()
-                    ? without(is.tag(), series)
-                    : series.values(is.tag()).of(is.value());
+            Names values = series.values(is.tag());
+            return is.value().isEmpty() ? without(values) : values.of(is.value());
         }
-        if (predicate instanceof SeriesPredicate.TagMatches matches) {
-            return matching(matches.tag(), matches.pattern(), series);
+        if (predicate instanceof SeriesPredicate.TagMatches tag) {
+            return matching(predicate, series.values(tag.tag()), tag.pattern(), among);
         }
         if (predicate instanceof SeriesPredicate.Not not) {
-            return RoaringBitmap.andNot(series.numbers(), of(not.inner(), series));
+            return RoaringBitmap.andNot(series.numbers(), of(not.inner(), among));
         }
         if (predicate instanceof SeriesPredicate.All every) {
-            return ofAll(every.parts(), series);
+            return ofAll(every.parts(), among);
         }
         if (predicate instanceof SeriesPredicate.Any any) {
-            return ofAny(any, series);
+            return ofAny(any, among);
         }
         return series.numbers().clone();
     }
@@ -45,7 +91,7 @@ public final class Selection {
      * What parts that follow one another begin with is selected once: the measurement of many
      * deletes.
      */
-    private static RoaringBitmap ofAny(SeriesPredicate.Any any, SeriesSet series) {
+    private RoaringBitmap ofAny(SeriesPredicate.Any any, RoaringBitmap among) {
         RoaringBitmap found = new RoaringBitmap();
         SeriesPredicate first = null;
         RoaringBitmap ofFirst = null;
@@ -53,43 +99,101 @@ public final class Selection {
             if (part instanceof SeriesPredicate.All all && all.parts().size() > 1) {
                 if (!all.parts().get(0).equals(first)) {
                     first = all.parts().get(0);
-                    ofFirst = of(first, series);
+                    ofFirst = RoaringBitmap.and(of(first, among), among);
                 }
                 if (!ofFirst.isEmpty()) {
-                    found.or(
-                            RoaringBitmap.and(
-                                    ofFirst,
-                                    ofAll(all.parts().subList(1, all.parts().size()), series)));
+                    List<SeriesPredicate> others = all.parts().subList(1, all.parts().size());
+                    found.or(RoaringBitmap.and(ofFirst, ofAll(others, ofFirst)));
                 }
             } else {
-                found.or(of(part, series));
+                found.or(of(part, among));
             }
         }
         return found;
     }
 
-    private static RoaringBitmap ofAll(List<SeriesPredicate> parts, SeriesSet series) {
+    private RoaringBitmap ofAll(List<SeriesPredicate> parts, RoaringBitmap among) {
         RoaringBitmap found = null;
         for (SeriesPredicate part : parts) {
-            if (found == null) {
-                found = of(part, series);
-            } else if (!found.isEmpty() && !(part instanceof SeriesPredicate.Every)) {
-                found.and(of(part, series));
+            if (!(part instanceof SeriesPredicate.Every) && !searches(part)) {
+                found = narrowed(found, part, among);
+            }
+        }
+        for (SeriesPredicate part : parts) {
+            if (searches(part)) {
+                found =
+                        narrowed(
+                                found,
+                                part,
+                                found == null ? among : RoaringBitmap.and(found, among));
             }
         }
         return found == null ? series.numbers().clone() : found;
     }
 
-    /** A missing tag counts as the empty text. */
-    private static RoaringBitmap matching(String tag, TextPattern pattern, SeriesSet series) {
-        RoaringBitmap found = series.values(tag).matching(pattern);
-        if (pattern.find("")) {
-            found.or(without(tag, series));
+    /**
+     * @param found what the parts before it have left, used up; null for the first part
+     */
+    private RoaringBitmap narrowed(RoaringBitmap found, SeriesPredicate part, RoaringBitmap among) {
+        if (found == null) {
+            return of(part, among);
+        }
+        if (!found.isEmpty()) {
+            found.and(of(part, among));
         }
         return found;
     }
 
-    private static RoaringBitmap without(String tag, SeriesSet series) {
-        return RoaringBitmap.andNot(series.numbers(), series.values(tag).ofAll());
+    /**
+     * Nobody knows how many shards are to come. So keys are tried until all that were have cost as
+     * much as the names do: that is never more than twice the better way.
+     */
+    private RoaringBitmap matching(
+            SeriesPredicate predicate, Names names, TextPattern pattern, RoaringBitmap among) {
+        int tried = names.triedBy(pattern);
+        if (tried < REMEMBERED_MIN) {
+            return byNames(names, pattern);
+        }
+        PatternMatches.Known known = matches.of(predicate);
+        RoaringBitmap open = RoaringBitmap.and(among, series.numbers());
+        open.andNot(known.tried());
+        if (!open.isEmpty()) {
+            long keys =
+                    open.getLongCardinality()
+                            + RoaringBitmap.andCardinality(known.tried(), series.numbers());
+            known =
+                    KEY_COST * keys < tried
+                            ? known.and(open, byKeys(predicate, open))
+                            : known.and(series.numbers(), byNames(names, pattern));
+            matches.keep(predicate, known);
+        }
+        return RoaringBitmap.and(known.matching(), series.numbers());
+    }
+
+    private RoaringBitmap byKeys(SeriesPredicate predicate, RoaringBitmap some) {
+        RoaringBitmap found = new RoaringBitmap();
+        series.forEach(
+                some,
+                null,
+                (key, number) -> {
+                    if (predicate.matches(key)) {
+                        found.add(number);
+                    }
+                    return true;
+                });
+        return found;
+    }
+
+    /** A missing tag counts as the empty text. */
+    private RoaringBitmap byNames(Names names, TextPattern pattern) {
+        RoaringBitmap found = names.matching(pattern);
+        if (pattern.find("")) {
+            found.or(without(names));
+        }
+        return found;
+    }
+
+    private RoaringBitmap without(Names names) {
+        return RoaringBitmap.andNot(series.numbers(), names.ofAll());
     }
 }

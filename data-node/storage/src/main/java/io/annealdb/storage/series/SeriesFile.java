@@ -6,10 +6,11 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -24,14 +25,15 @@ import org.roaringbitmap.RoaringBitmap;
  * any thread.
  */
 public final class SeriesFile extends PinnedFile implements SeriesSet {
-    /** Of so many series one must be asked for, or each is looked for alone. */
-    private static final int SHARE_MIN = 64;
+    /** Fewer series are looked for one by one. */
+    private static final int TOGETHER_MIN = 16;
 
     private final FileSource source;
     private final Footer footer;
     private final SortedTable keys;
     private final SortedTable names;
     private final RoaringBitmap numbers;
+    private final KeyPlaces places;
     private final Set<String> tags = new LinkedHashSet<>();
     private final long bytes;
     private final long numbersBytes;
@@ -55,6 +57,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         byte[] bitmap = source.read(footer.place(Footer.NUMBERS));
         this.numbers = Numbers.bitmap(bitmap, 0, bitmap.length);
         this.numbersBytes = numbers.getLongSizeInBytes();
+        this.places = new KeyPlaces(source, footer.place(Footer.PLACES), numbers);
         byte[] texts = source.read(footer.place(Footer.TAGS));
         ByteReader in = new ByteReader(texts, 0, texts.length);
         for (int left = in.readCount(in.remaining(), "tags"); left > 0; left--) {
@@ -170,10 +173,8 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     }
 
     /** One that stands at a series of the file. */
-    TableCursor cursorAt(int number) {
-        FileSource.Place places = footer.place(Footer.PLACES);
-        long at = places.offset() + Integer.BYTES * (numbers.rankLong(number) - 1);
-        int chunk = Checksum.get(source.read(at, Integer.BYTES), 0);
+    private TableCursor cursorAt(int number) {
+        int chunk = places.chunkOf(number);
         if (chunk >= 0 && chunk < keys.chunkCount()) {
             TableCursor cursor = keys.cursorAt(chunk);
             while (cursor.next() && cursor.chunk() == chunk) {
@@ -182,37 +183,40 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
                 }
             }
         }
-        throw source.damaged(at);
+        throw source.damaged(places.offsetOf(number));
     }
 
-    /** What one thread reads many keys with. */
-    public KeyReader keyReader() {
-        return new KeyReader(this);
+    /** Those of its series that are among some; empty if there is none. */
+    public Optional<FileSubset> subset(RoaringBitmap some) {
+        RoaringBitmap here = RoaringBitmap.and(some, numbers);
+        return here.isEmpty() ? Optional.empty() : Optional.of(subsetOf(here));
+    }
+
+    private FileSubset subsetOf(RoaringBitmap here) {
+        long count = here.getLongCardinality();
+        long all = numbers.getLongCardinality();
+        BitSet chunks = new BitSet();
+        if (2 * count > all) {
+            chunks.set(0, keys.chunkCount());
+        } else if (count < TOGETHER_MIN) {
+            here.forEach((int number) -> chunks.set(cursorAt(number).chunk()));
+        } else {
+            chunks.or(places.chunksOf(here));
+        }
+        return new FileSubset(keys, here, chunks, count == all);
     }
 
     @Override
     public void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
         RoaringBitmap here = RoaringBitmap.and(some, numbers);
-        if (here.isEmpty()) {
+        if (here.getCardinality() < TOGETHER_MIN) {
+            here.forEach((int number) -> visitor.series(key(number), number));
             return;
         }
-        if (here.getLongCardinality() < numbers.getLongCardinality() / SHARE_MIN) {
-            PeekableIntIterator each = here.getIntIterator();
-            while (each.hasNext()) {
-                int number = each.next();
-                visitor.series(key(number), number);
-            }
-            return;
-        }
-        TableCursor cursor = keys.cursor();
-        byte[] first = after == null ? new byte[0] : after.bytes();
-        for (boolean more = cursor.seek(first, first.length); more; more = cursor.next()) {
-            if (here.contains(cursor.number())) {
-                SeriesKey key = SeriesKey.ofCanonical(cursor.key(), 0, cursor.length());
-                if (!visitor.series(key, cursor.number())) {
-                    return;
-                }
-            }
+        KeyWalk walk =
+                subsetOf(here).walk(new KeyRange(after == null ? null : after.bytes(), null));
+        for (boolean more = walk.next(); more; ) {
+            more = visitor.series(walk.series(), walk.number()) && walk.next();
         }
     }
 
@@ -253,15 +257,6 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     @Override
     public Set<String> tags() {
         return tags;
-    }
-
-    /**
-     * Keys that cut the file into parts of about the same size.
-     *
-     * @param count fewer if it has no more
-     */
-    public List<byte[]> cuts(int count) {
-        return keys.firstKeys(count);
     }
 
     TableCursor keyCursor() {

@@ -1,9 +1,8 @@
 package io.annealdb.storage.series;
 
 import io.annealdb.points.codec.ByteReader;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 
@@ -81,16 +80,10 @@ final class SortedTable {
         return new Chunks(Arrays.copyOf(keys, end), keyEnd, begin);
     }
 
-    /** The first keys of some chunks, evenly spread; without the first chunk. */
-    List<byte[]> firstKeys(int countMax) {
+    byte[] firstKey(int chunk) {
         Chunks all = chunks();
-        int parts = Math.min(all.count(), countMax + 1);
-        List<byte[]> found = new ArrayList<>();
-        for (int part = 1; part < parts; part++) {
-            int chunk = (int) ((long) all.count() * part / parts);
-            found.add(Arrays.copyOfRange(all.keys, all.keyEnd[chunk - 1], all.keyEnd[chunk]));
-        }
-        return found;
+        return Arrays.copyOfRange(
+                all.keys, chunk == 0 ? 0 : all.keyEnd[chunk - 1], all.keyEnd[chunk]);
     }
 
     int chunkCount() {
@@ -159,10 +152,15 @@ final class SortedTable {
 
     /** From the first entry on. */
     TableCursor cursor() {
-        return new TableCursor(this, 0);
+        return cursorAt(0);
     }
 
     TableCursor cursorAt(int chunk) {
-        return new TableCursor(this, chunk);
+        return new TableCursor(this, chunk, null);
+    }
+
+    /** One that passes over all other chunks. */
+    TableCursor cursorOver(BitSet chunks) {
+        return new TableCursor(this, 0, chunks);
     }
 }

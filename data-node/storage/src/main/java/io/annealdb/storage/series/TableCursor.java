@@ -1,6 +1,7 @@
 package io.annealdb.storage.series;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /** Walks over a table, entry by entry, in the order of their keys. For one thread. */
 final class TableCursor {
@@ -9,7 +10,11 @@ final class TableCursor {
 
     private static final int AHEAD_BYTES_MAX = 32 << 10;
 
+    /** Reading so many chunks that are not wanted costs less than another read. */
+    private static final int GAP_MAX = 3;
+
     private final SortedTable table;
+    private final BitSet wanted;
     private int nextChunk;
     private int inARow; // chunks that were entered since the last jump
 
@@ -30,20 +35,23 @@ final class TableCursor {
 
     /**
      * @param chunk whose first entry comes next
+     * @param wanted the chunks that are entered; null for all
      */
-    TableCursor(SortedTable table, int chunk) {
+    TableCursor(SortedTable table, int chunk, BitSet wanted) {
         this.table = table;
+        this.wanted = wanted;
         this.nextChunk = chunk;
     }
 
     /** Goes to the next entry; false after the last. */
     boolean next() {
         if (at == chunkEnd) {
-            if (nextChunk >= table.chunkCount()) {
+            int chunk = wantedFrom(nextChunk);
+            if (chunk < 0) {
                 standing = false;
                 return false;
             }
-            enter(nextChunk++);
+            enter(chunk);
         }
         int shared = readUnsigned();
         int rest = readUnsigned();
@@ -61,20 +69,40 @@ final class TableCursor {
         return true;
     }
 
+    /** The first chunk from one on that is to be entered; -1 if there is none. */
+    private int wantedFrom(int chunk) {
+        if (chunk >= table.chunkCount()) {
+            return -1;
+        }
+        return wanted == null ? chunk : wanted.nextSetBit(chunk);
+    }
+
     private void enter(int chunk) {
         if (chunk >= endRead) {
-            int endMax = Math.min(table.chunkCount(), chunk + (inARow < IN_A_ROW_MIN ? 1 : inARow));
-            int end = chunk + 1;
-            while (end < endMax && table.bytesOf(chunk, end + 1) <= AHEAD_BYTES_MAX) {
-                end++;
-            }
+            int end = endOfRead(chunk);
             bytes = end == chunk + 1 ? table.chunk(chunk) : table.chunks(chunk, end);
             firstRead = chunk;
             endRead = end;
         }
         inARow++;
+        nextChunk = chunk + 1;
         at = table.bytesOf(firstRead, chunk) + Integer.BYTES;
         chunkEnd = table.bytesOf(firstRead, chunk + 1);
+    }
+
+    /** After the last chunk that is read together with one. */
+    private int endOfRead(int first) {
+        int end = first + 1;
+        for (int left = inARow < IN_A_ROW_MIN ? 0 : inARow - 1; left > 0; left--) {
+            int next = wantedFrom(end);
+            if (next < 0
+                    || next - end > GAP_MAX
+                    || table.bytesOf(first, next + 1) > AHEAD_BYTES_MAX) {
+                break;
+            }
+            end = next + 1;
+        }
+        return end;
     }
 
     private int readUnsigned() {

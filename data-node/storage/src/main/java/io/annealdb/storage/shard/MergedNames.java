@@ -55,8 +55,7 @@ public final class MergedNames extends IndexedNames {
             visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
         }
         // Selected last: opening a shard may add series to the index.
-        visible.and(index.select(predicate));
-        return visible;
+        return index.select(predicate, visible);
     }
 
     /** All visible series that match, and perhaps others. */

@@ -3,7 +3,6 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.SeriesKey;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -20,8 +19,8 @@ interface Candidates extends Iterable<Candidate> {
     /** Numbers of the series, and perhaps of others that come before or after these. */
     RoaringBitmap numbers();
 
-    /** Gives keys by the numbers of series, to one thread. */
-    IntFunction<SeriesKey> keys();
+    /** The key of any series of the shard. */
+    SeriesKey key(int id);
 
     /** Of the series. */
     Set<String> measurements();

@@ -128,8 +128,7 @@ final class DirtyCells {
             return;
         }
         RoaringBitmap held = file.ids(); // known to the index from here on
-        RoaringBitmap hit = index.select(delete.series());
-        hit.and(held);
+        RoaringBitmap hit = index.select(delete.series(), held);
         index.forEachKey(hit, (key, id) -> markHidden(file, delete, key, id));
     }
 

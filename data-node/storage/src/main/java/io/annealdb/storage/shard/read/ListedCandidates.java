@@ -8,32 +8,27 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
-/** Series whose order is known before they are read. */
+/** Series whose keys are in memory. */
 final class ListedCandidates implements Candidates {
     private final int[] ids;
     private final int from;
     private final int to;
-    private final Supplier<IntFunction<SeriesKey>> keys;
+    private final IntFunction<SeriesKey> keys;
     private final RoaringBitmap numbers;
 
     /**
      * @param ids in the order of the keys
-     * @param keys gives one thread what it reads keys with
+     * @param keys by the numbers of the series
      * @param numbers the same as the ids, not to be changed from here on
      */
-    ListedCandidates(int[] ids, Supplier<IntFunction<SeriesKey>> keys, RoaringBitmap numbers) {
+    ListedCandidates(int[] ids, IntFunction<SeriesKey> keys, RoaringBitmap numbers) {
         this(ids, 0, ids.length, keys, numbers);
     }
 
     private ListedCandidates(
-            int[] ids,
-            int from,
-            int to,
-            Supplier<IntFunction<SeriesKey>> keys,
-            RoaringBitmap numbers) {
+            int[] ids, int from, int to, IntFunction<SeriesKey> keys, RoaringBitmap numbers) {
         this.ids = ids;
         this.from = from;
         this.to = to;
@@ -48,7 +43,7 @@ final class ListedCandidates implements Candidates {
 
     @Override
     public SeriesKey begin() {
-        return from == 0 ? null : keys.get().apply(ids[from]);
+        return from == 0 ? null : keys.apply(ids[from]);
     }
 
     @Override
@@ -57,16 +52,15 @@ final class ListedCandidates implements Candidates {
     }
 
     @Override
-    public IntFunction<SeriesKey> keys() {
-        return keys.get();
+    public SeriesKey key(int id) {
+        return keys.apply(id);
     }
 
     @Override
     public Set<String> measurements() {
-        IntFunction<SeriesKey> reader = keys.get();
         Set<String> names = new HashSet<>();
-        for (int next = from; next < to; next = afterMeasurement(reader, next)) {
-            names.add(reader.apply(ids[next]).measurement());
+        for (int next = from; next < to; next = afterMeasurement(next)) {
+            names.add(keys.apply(ids[next]).measurement());
         }
         return names;
     }
@@ -74,10 +68,10 @@ final class ListedCandidates implements Candidates {
     /**
      * A place up to which all series have the measurement of the one at a place; they are sorted.
      */
-    private int afterMeasurement(IntFunction<SeriesKey> reader, int place) {
-        SeriesKey first = reader.apply(ids[place]);
+    private int afterMeasurement(int place) {
+        SeriesKey first = keys.apply(ids[place]);
         int last = to - 1;
-        while (last > place && !first.startsAs(reader.apply(ids[last]))) {
+        while (last > place && !first.startsAs(keys.apply(ids[last]))) {
             last = (place + last) / 2;
         }
         return last + 1;
@@ -95,10 +89,8 @@ final class ListedCandidates implements Candidates {
         return parts;
     }
 
-    /** Reads one key after the other, for one thread. */
     @Override
     public Iterator<Candidate> iterator() {
-        IntFunction<SeriesKey> reader = keys.get();
         return new Iterator<>() {
             private int next = from;
 
@@ -113,7 +105,7 @@ final class ListedCandidates implements Candidates {
                     throw new NoSuchElementException("no more series");
                 }
                 int id = ids[next++];
-                return new Candidate(reader.apply(id), id);
+                return new Candidate(keys.apply(id), id);
             }
         };
     }

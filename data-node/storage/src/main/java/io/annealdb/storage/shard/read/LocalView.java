@@ -21,6 +21,7 @@ import io.annealdb.storage.index.KeysInMemory;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
+import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
@@ -55,9 +56,6 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     /** So few series are looked for one by one, rather than all that the shard holds listed. */
     static final int LISTED_MIN = 256;
-
-    /** Of so many series the order is not found out before they are read. */
-    private static final int WALKED_MIN = 8_192;
 
     private static final SeriesReader.Wanted EVERYTHING =
             new SeriesReader.Wanted(Long.MIN_VALUE, Long.MAX_VALUE, true, false);
@@ -104,10 +102,15 @@ public final class LocalView extends IndexedNames implements ShardView {
         return !snapshot.deletes().isEmpty();
     }
 
-    /** Series of the database that match, those of the shard's files among them. */
+    /**
+     * Series that match: all that the shard holds, and perhaps others. The index has the series of
+     * all shards; it is given those of this one where that saves more than it costs to list them.
+     */
     private RoaringBitmap select(SeriesPredicate predicate) {
         snapshot.load();
-        return index.select(predicate);
+        boolean narrow =
+                Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
+        return narrow ? index.select(predicate, held()) : index.select(predicate);
     }
 
     /** Those of the last predicate stay: whoever asks for a cost reads these series next. */
@@ -125,12 +128,9 @@ public final class LocalView extends IndexedNames implements ShardView {
         lastPredicate = predicate;
         if (known.hasAll(found)) {
             int[] ids = new SeriesOrder(known::key).of(found.toArray(), snapshot.files());
-            lastCandidates = new ListedCandidates(ids, () -> known::key, found);
-        } else if (found.getCardinality() < WALKED_MIN) {
-            int[] ids = listing().inOrder(found).numbers();
-            lastCandidates = new ListedCandidates(ids, listing()::keys, found);
+            lastCandidates = new ListedCandidates(ids, known::key, found);
         } else {
-            lastCandidates = new WalkedCandidates(index, listing(), found);
+            lastCandidates = new WalkedCandidates(index, listing(), found, snapshot.files());
         }
         return lastCandidates;
     }
@@ -352,7 +352,7 @@ public final class LocalView extends IndexedNames implements ShardView {
             return List.of();
         }
         Map<String, ScanLanes> lanesOf = new HashMap<>();
-        for (String name : series.measurements()) {
+        for (String name : measurements(scan.series(), series)) {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
@@ -362,6 +362,17 @@ public final class LocalView extends IndexedNames implements ShardView {
             parts.add(new SnapshotPart(snapshot, some, lanes, scan));
         }
         return parts;
+    }
+
+    /** Those of some series; mostly the predicate names the only one. */
+    private static Set<String> measurements(SeriesPredicate predicate, Candidates series) {
+        SeriesPredicate first =
+                predicate instanceof SeriesPredicate.All all && !all.parts().isEmpty()
+                        ? all.parts().get(0)
+                        : predicate;
+        return first instanceof SeriesPredicate.MeasurementIs only
+                ? Set.of(only.name())
+                : series.measurements();
     }
 
     private static int partCount(Scan scan, Candidates series) {

@@ -237,7 +237,7 @@ final class RankedScan {
                         .sorted(Comparator.comparing(keys::get))
                         .mapToInt(Integer::intValue)
                         .toArray();
-        Candidates series = new ListedCandidates(ids, () -> keys::get, RoaringBitmap.bitmapOf(ids));
+        Candidates series = new ListedCandidates(ids, keys::get, RoaringBitmap.bitmapOf(ids));
         return new SnapshotScan(snapshot, series, lanesOf, narrowed());
     }
 }

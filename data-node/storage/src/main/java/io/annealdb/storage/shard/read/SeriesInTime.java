@@ -30,8 +30,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         if (minTime > maxTime) {
             return found;
         }
-        RoaringBitmap doubtful = index.select(snapshot.kept().series(minTime, maxTime));
-        doubtful.and(series);
+        RoaringBitmap doubtful = index.select(snapshot.kept().series(minTime, maxTime), series);
         series.andNot(doubtful);
         for (ShardFile file : snapshot.files()) {
             found.or(inFile(file.file(), series));
@@ -78,28 +77,18 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
 
     private RoaringBitmap inCache(Snapshot.Part cache, RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
-        if (series.getCardinality() < LocalView.LISTED_MIN) {
-            index.forEachKey(series, (key, id) -> addIfInTime(cache, cache.held(key), found));
-        } else {
-            cache.cache()
-                    .forEachSeries(
-                            held -> {
-                                if (series.contains(held.id())) {
-                                    addIfInTime(cache, held, found);
-                                }
-                            });
+        RoaringBitmap asked =
+                series.getCardinality() < LocalView.LISTED_MIN
+                        ? series
+                        : RoaringBitmap.and(series, cache.cache().ids());
+        for (IntIterator ids = asked.getIntIterator(); ids.hasNext(); ) {
+            CachedSeries held = cache.held(ids.next());
+            if (held != null
+                    && CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0) {
+                found.add(held.id());
+            }
         }
         return found;
-    }
-
-    /**
-     * @param held null if the cache has nothing of the series
-     */
-    private void addIfInTime(Snapshot.Part cache, CachedSeries held, RoaringBitmap found) {
-        if (held != null
-                && CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0) {
-            found.add(held.id());
-        }
     }
 
     /** Reads each of some series. */

@@ -4,17 +4,20 @@ import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.index.OrderedSeries;
+import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.shard.state.ShardFile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Puts series whose keys are in memory in the order of these. A file has its own in that order, so
  * where many are asked for, most are put where the file with the most series has them, and no key
  * is looked at.
  */
-final class SeriesOrder {
+public final class SeriesOrder {
     /** Of so many series of a file one must be asked for, or all places cost more than sorting. */
     private static final int SHARE_MIN = 8;
 
@@ -27,6 +30,15 @@ final class SeriesOrder {
      */
     SeriesOrder(IntFunction<SeriesKey> keys) {
         this.keys = keys;
+    }
+
+    /**
+     * Some series of a database, wherever their keys are.
+     *
+     * @param files in which they may be
+     */
+    public static OrderedSeries of(SeriesListing all, RoaringBitmap some, List<ShardFile> files) {
+        return all.inOrder(some, inMemory -> new SeriesOrder(all::key).of(inMemory, files));
     }
 
     /**

@@ -4,7 +4,6 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.shard.state.Snapshot;
-import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Where one series after the other stands in each file of a snapshot. For one thread. */
@@ -40,13 +39,13 @@ final class SeriesPlaces {
     private void follow(Candidates series) {
         open();
         RoaringBitmap numbers = series.numbers();
-        IntFunction<SeriesKey> keys = series.keys();
+
         SeriesKey begin = series.begin();
         for (int file = 0; file < finders.length; file++) {
             int shared = RoaringBitmap.andCardinality(numbers, files[file].ids());
             if (shared >= files[file].seriesCount() / SHARE_MIN) {
                 finders[file].follow(
-                        numbers, id -> begin != null && keys.apply(id).compareTo(begin) < 0);
+                        numbers, id -> begin != null && series.key(id).compareTo(begin) < 0);
             }
         }
     }

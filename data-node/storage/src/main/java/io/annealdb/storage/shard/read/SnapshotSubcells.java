@@ -95,8 +95,7 @@ final class SnapshotSubcells {
         for (ShardFile file : snapshot.files()) {
             for (int i = file.entry().deletesApplied(); i < deletes.size(); i++) {
                 if (file.file().summary().isReachedBy(deletes.get(i))) {
-                    RoaringBitmap named = index.select(deletes.get(i).series());
-                    found.or(RoaringBitmap.and(named, file.file().ids()));
+                    found.or(index.select(deletes.get(i).series(), file.file().ids()));
                 }
             }
         }
@@ -106,7 +105,7 @@ final class SnapshotSubcells {
     private RoaringBitmap cached() {
         RoaringBitmap cached = new RoaringBitmap();
         for (Snapshot.Part part : snapshot.caches()) {
-            part.cache().forEachSeries(series -> cached.add(series.id()));
+            cached.or(part.cache().ids());
         }
         return cached;
     }

@@ -125,7 +125,7 @@ public final class SubcellReader {
         SeriesReader.Wanted everything =
                 SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE);
         try (SeriesListing all = services.index().listing()) {
-            IntFunction<SeriesKey> keys = all.keys();
+            IntFunction<SeriesKey> keys = all.keysInOrder(blocks.ids());
             for (int place = 0; place < blocks.seriesCount(); place++) {
                 int id = blocks.idAt(place);
                 SeriesKey key = keys.apply(id);

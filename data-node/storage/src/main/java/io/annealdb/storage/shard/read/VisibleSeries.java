@@ -55,8 +55,9 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
                 snapshot.deletes().stream()
                         .filter(summary::isReachedBy)
                         .collect(Collectors.partitioningBy(delete -> hidesAll(delete, summary)));
-        RoaringBitmap shown = RoaringBitmap.andNot(blocks.ids(), select(whole.get(true)));
-        RoaringBitmap reached = RoaringBitmap.and(shown, select(whole.get(false)));
+        RoaringBitmap shown =
+                RoaringBitmap.andNot(blocks.ids(), select(whole.get(true), blocks.ids()));
+        RoaringBitmap reached = select(whole.get(false), shown);
         RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
         shown.andNot(doubtful);
         shown.or(read(Snapshot.ofFiles(List.of(file), snapshot.kept()), doubtful));
@@ -69,8 +70,9 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
                 && file.maxTime() <= delete.maxTime();
     }
 
-    private RoaringBitmap select(List<Delete> deletes) {
-        return index.select(new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()));
+    private RoaringBitmap select(List<Delete> deletes, RoaringBitmap among) {
+        return index.select(
+                new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()), among);
     }
 
     /** Those of a file's series whose rows all lie there. */

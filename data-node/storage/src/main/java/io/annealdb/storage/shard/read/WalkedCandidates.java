@@ -6,17 +6,18 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
+import io.annealdb.storage.shard.state.ShardFile;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Very many series: each part of a scan finds their order while it reads, so that all threads share
- * that work, and each key is read once.
+ * Series with keys in the files of the index: each part of a scan finds their order while it reads,
+ * so that all threads share that work, and each key is read once.
  */
 final class WalkedCandidates implements Candidates {
     private final SeriesIndex index;
@@ -28,13 +29,18 @@ final class WalkedCandidates implements Candidates {
 
     /**
      * @param numbers not to be changed from here on
+     * @param files of the shard
      */
-    WalkedCandidates(SeriesIndex index, SeriesListing listing, RoaringBitmap numbers) {
+    WalkedCandidates(
+            SeriesIndex index,
+            SeriesListing listing,
+            RoaringBitmap numbers,
+            List<ShardFile> files) {
         this(
                 index,
                 listing,
                 numbers,
-                listing.inOrder(numbers),
+                SeriesOrder.of(listing, numbers, files),
                 KeyRange.ALL,
                 numbers.getCardinality());
     }
@@ -71,13 +77,18 @@ final class WalkedCandidates implements Candidates {
     }
 
     @Override
-    public IntFunction<SeriesKey> keys() {
-        return listing.keys();
+    public SeriesKey key(int id) {
+        return listing.key(id);
     }
 
     @Override
     public Set<String> measurements() {
-        return index.measurements(numbers, Integer.MAX_VALUE);
+        if (size >= LocalView.LISTED_MIN) {
+            return index.measurements(numbers, Integer.MAX_VALUE);
+        }
+        Set<String> names = new HashSet<>();
+        forEach(each -> names.add(each.key().measurement()));
+        return names;
     }
 
     @Override
@@ -108,9 +119,7 @@ final class WalkedCandidates implements Candidates {
                 if (!more) {
                     throw new NoSuchElementException("no more series");
                 }
-                Candidate next =
-                        new Candidate(
-                                SeriesKey.ofCanonical(walk.key(), 0, walk.length()), walk.number());
+                Candidate next = new Candidate(walk.series(), walk.number());
                 more = walk.next();
                 return next;
             }

@@ -6,6 +6,7 @@ import io.annealdb.storage.block.BlockFileWriter;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.Candidate;
+import io.annealdb.storage.shard.read.SeriesOrder;
 import io.annealdb.storage.shard.read.SeriesReader;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
@@ -43,8 +44,8 @@ final class FileMerge {
         services.owner().checkHeap(heapBytes);
         writer.expect(ids.getCardinality());
         try (SeriesListing all = services.index().listing()) {
-            IntFunction<SeriesKey> keys = all.keys();
-            for (int id : all.inOrder(ids).numbers()) {
+            IntFunction<SeriesKey> keys = all.keysInOrder(ids);
+            for (int id : SeriesOrder.of(all, ids, files).numbers()) {
                 write(new Candidate(keys.apply(id), id), reader, writer);
                 services.owner().checkHeap(heapBytes);
             }

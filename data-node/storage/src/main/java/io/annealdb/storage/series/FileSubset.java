@@ -1,0 +1,120 @@
+package io.annealdb.storage.series;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Some series of a file, and the chunks that have their keys. A file may have the series of years:
+ * a walk reads only these chunks, so that its cost goes with the series that are asked for. For any
+ * thread.
+ */
+public final class FileSubset {
+    private final SortedTable keys;
+    private final RoaringBitmap series;
+    private final BitSet chunks;
+    private final boolean whole;
+    private final int lowest;
+    private final int highest;
+
+    /**
+     * @param series at least one
+     * @param chunks those with their keys, and perhaps others
+     * @param whole whether these are all series of the file
+     */
+    FileSubset(SortedTable keys, RoaringBitmap series, BitSet chunks, boolean whole) {
+        this.keys = keys;
+        this.series = series;
+        this.chunks = chunks;
+        this.whole = whole;
+        this.lowest = series.first();
+        this.highest = series.last();
+    }
+
+    public int size() {
+        return series.getCardinality();
+    }
+
+    public boolean has(int number) {
+        return number >= lowest && number <= highest && (whole || series.contains(number));
+    }
+
+    /**
+     * Keys that cut these series into parts of about the same size.
+     *
+     * @param countMax fewer if they lie in fewer chunks
+     */
+    public List<byte[]> cuts(int countMax) {
+        int count = chunks.cardinality();
+        int parts = Math.min(count, countMax + 1);
+        List<byte[]> cuts = new ArrayList<>();
+        int chunk = chunks.nextSetBit(0);
+        for (int passed = 0; cuts.size() + 1 < parts; passed++) {
+            if (passed == (long) count * (cuts.size() + 1) / parts) {
+                cuts.add(keys.firstKey(chunk));
+            }
+            chunk = chunks.nextSetBit(chunk + 1);
+        }
+        return cuts;
+    }
+
+    /** Over those whose keys are in a range. */
+    public KeyWalk walk(KeyRange range) {
+        return new Walk(range);
+    }
+
+    private final class Walk implements KeyWalk {
+        private final KeyRange range;
+        private final TableCursor cursor = keys.cursorOver(chunks);
+
+        /** The chunk in which the range ends. */
+        private final int lastChunk;
+
+        private boolean begun;
+
+        Walk(KeyRange range) {
+            this.range = range;
+            this.lastChunk =
+                    range.to() == null
+                            ? Integer.MAX_VALUE
+                            : keys.chunkOf(range.to(), range.to().length, 0);
+        }
+
+        @Override
+        public boolean next() {
+            boolean more =
+                    begun || range.from() == null
+                            ? cursor.next()
+                            : cursor.seek(range.from(), range.from().length);
+            begun = true;
+            while (more && isInRange()) {
+                if (has(cursor.number())) {
+                    return true;
+                }
+                more = cursor.next();
+            }
+            return false;
+        }
+
+        private boolean isInRange() {
+            return cursor.chunk() < lastChunk
+                    || cursor.compareTo(range.to(), range.to().length) < 0;
+        }
+
+        @Override
+        public byte[] key() {
+            return cursor.key();
+        }
+
+        @Override
+        public int length() {
+            return cursor.length();
+        }
+
+        @Override
+        public int number() {
+            return cursor.number();
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.annealdb.storage.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.codahale.metrics.MetricRegistry;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.regex.TextPattern;
+import io.annealdb.storage.DamagedException;
+import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.metrics.StorageMetrics;
+import io.annealdb.storage.series.KeyRange;
+import io.annealdb.storage.series.KeyWalk;
+import io.annealdb.storage.testing.StepScheduler;
+import io.annealdb.storage.testing.TestOptions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.roaringbitmap.RoaringBitmap;
+
+/** The index has the pods of many weeks; what a shard asks costs by the pods of its own. */
+class ShardAmongManyTest {
+    private static final String FOLDER = "series/db";
+    private static final int WEEKS = 40;
+    private static final int PODS = 500;
+
+    private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+    private final Random random = new Random(2);
+    private final List<SeriesKey> keys = new ArrayList<>();
+    private SeriesIndex index;
+
+    /** One file of all weeks but the last five, one of three, and two weeks in memory. */
+    @BeforeEach
+    void fill() throws IOException {
+        index =
+                SeriesIndex.open(
+                        disk,
+                        FOLDER,
+                        new TestOptions().seriesMap(400, 1_000_000).build(),
+                        new SeriesHeap(0),
+                        new StorageMetrics(new MetricRegistry()),
+                        new StepScheduler());
+        for (int week = 0; week < WEEKS; week++) {
+            if (week == WEEKS - 5 || week == WEEKS - 2) {
+                index.pack();
+            }
+            addPods(PODS);
+        }
+    }
+
+    private void addPods(int count) {
+        for (int pod = 0; pod < count; pod++) {
+            String name = "app" + pod % 20 + "-" + Long.toHexString(random.nextLong());
+            keys.add(
+                    SeriesKey.of(
+                            "m" + pod % 2,
+                            Map.of("app", "app" + pod % 20, pod % 50 == 7 ? "job" : "pod", name)));
+            index.idOf(keys.get(keys.size() - 1));
+        }
+    }
+
+    private static RoaringBitmap week(int week) {
+        return RoaringBitmap.bitmapOfRange(week * PODS, (week + 1) * PODS);
+    }
+
+    /** From a few series to nearly all, near each other or not. */
+    private RoaringBitmap someSeries() {
+        RoaringBitmap some = new RoaringBitmap();
+        int span = random.nextBoolean() ? keys.size() : 1 + random.nextInt(2 * PODS);
+        int first = random.nextInt(keys.size() - span + 1);
+        for (int left = 1 << random.nextInt(16); left > 0; left--) {
+            some.add(first + random.nextInt(span));
+        }
+        return some;
+    }
+
+    private int[] sorted(int[] numbers) {
+        return Arrays.stream(numbers)
+                .boxed()
+                .sorted(Comparator.comparing(keys::get))
+                .mapToInt(n -> n)
+                .toArray();
+    }
+
+    private RoaringBitmap matching(SeriesPredicate predicate, RoaringBitmap among) {
+        return RoaringBitmap.bitmapOf(
+                among.stream().filter(n -> predicate.matches(keys.get(n))).toArray());
+    }
+
+    private static SeriesPredicate pod(String pattern) {
+        return new SeriesPredicate.TagMatches("pod", TextPattern.compile(pattern));
+    }
+
+    private SeriesPredicate predicate(int depth) {
+        return switch (random.nextInt(depth == 0 ? 4 : 8)) {
+            case 0 -> new SeriesPredicate.TagIs("app", "app" + random.nextInt(20));
+            case 1 -> new SeriesPredicate.MeasurementIs("m" + random.nextInt(2));
+            case 2, 3 ->
+                    pod(List.of("7-", "^app1", "a$", ".*", ".+", "^$|f$").get(random.nextInt(6)));
+            case 4 -> new SeriesPredicate.Not(predicate(depth - 1));
+            case 5 -> new SeriesPredicate.Any(List.of(predicate(depth - 1), predicate(depth - 1)));
+            default -> new SeriesPredicate.All(List.of(predicate(depth - 1), predicate(depth - 1)));
+        };
+    }
+
+    private long readsOf(Runnable work) {
+        long before = disk.reads();
+        work.run();
+        return disk.reads() - before;
+    }
+
+    @Test
+    void aPredicateSelectsTheSameWhateverItWasAskedBefore() {
+        for (int statement = 0; statement < 40; statement++) {
+            SeriesPredicate predicate = predicate(3);
+            for (int shard = 0; shard < 6; shard++) {
+                RoaringBitmap among =
+                        random.nextBoolean()
+                                ? someSeries()
+                                : week(random.nextInt(keys.size() / PODS));
+                assertThat(index.select(predicate, among))
+                        .as("%s", predicate)
+                        .isEqualTo(matching(predicate, among));
+                addPods(3);
+            }
+            assertThat(index.select(predicate))
+                    .as("%s", predicate)
+                    .isEqualTo(matching(predicate, RoaringBitmap.bitmapOfRange(0, keys.size())));
+        }
+    }
+
+    @Test
+    void aStatementSearchesTheNamesOnceAndKeepsNothingForTheNext() {
+        SeriesPredicate statement = pod("7-");
+        for (int week = 0; week < 10; week++) {
+            index.select(statement, week(week));
+        }
+        assertThat(readsOf(() -> index.select(statement, week(20)))).isZero();
+        assertThat(readsOf(() -> index.select(pod("7-"), week(20)))).isPositive();
+    }
+
+    @Test
+    void filesWithoutASeriesOfTheShardAreNotRead() {
+        assertThat(readsOf(() -> assertThat(index.select(pod("7-"), week(WEEKS - 1))).isNotEmpty()))
+                .isZero();
+    }
+
+    @Test
+    void anySeriesAreWalkedInOrderAndInParts() {
+        for (int round = 0; round < 60; round++) {
+            RoaringBitmap some = someSeries();
+            int[] expected = sorted(some.toArray());
+            try (SeriesListing listing = index.listing()) {
+                OrderedSeries series = listing.inOrder(some, this::sorted);
+                assertThat(series.numbers()).isEqualTo(expected);
+                List<SeriesKey> walked = new ArrayList<>();
+                for (KeyRange part : series.parts(1 + random.nextInt(8))) {
+                    for (KeyWalk walk = series.walk(part); walk.next(); ) {
+                        walked.add(walk.series());
+                    }
+                }
+                assertThat(walked).isEqualTo(Arrays.stream(expected).mapToObj(keys::get).toList());
+                IntFunction<SeriesKey> inOrder = listing.keysInOrder(some);
+                assertThat(Arrays.stream(expected).mapToObj(inOrder).toList()).isEqualTo(walked);
+            }
+        }
+    }
+
+    @Test
+    void theKeysOfAWeekAreNotReadOneByOne() {
+        List<SeriesKey> read = new ArrayList<>();
+        assertThat(readsOf(() -> index.forEachKey(week(3), (key, number) -> read.add(key))))
+                .isLessThan(PODS / 4);
+        assertThat(read).containsExactlyInAnyOrderElementsOf(keys.subList(3 * PODS, 4 * PODS));
+    }
+
+    @Test
+    void partsHaveAboutAsManyOfTheSeriesThatAreWanted() {
+        RoaringBitmap some = index.select(new SeriesPredicate.MeasurementIs("m0"), week(3));
+        try (SeriesListing listing = index.listing()) {
+            OrderedSeries series = listing.inOrder(some, this::sorted);
+            assertThat(series.parts(4))
+                    .hasSize(4)
+                    .allSatisfy(
+                            part -> {
+                                int count = 0;
+                                for (KeyWalk walk = series.walk(part); walk.next(); ) {
+                                    count++;
+                                }
+                                assertThat(count).isBetween(PODS / 16, PODS / 4);
+                            });
+        }
+    }
+
+    @Test
+    void aDamagedPlaceIsNoticedAtTheFirstRead() throws IOException {
+        damagePlaceOf(3 * PODS);
+        assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
+                .isInstanceOf(DamagedException.class);
+    }
+
+    @Test
+    void aPlaceThatIsDamagedLaterIsNoticedToo() throws IOException {
+        index.forEachKey(week(3), (key, number) -> {});
+        damagePlaceOf(3 * PODS);
+        assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
+                .isInstanceOf(DamagedException.class);
+    }
+
+    /** In the first file; its end says where the places stand, as docs/format/series.md has it. */
+    private void damagePlaceOf(int number) throws IOException {
+        String file =
+                FOLDER
+                        + "/"
+                        + disk.list(FOLDER).stream()
+                                .filter(name -> name.endsWith(".series"))
+                                .sorted()
+                                .findFirst()
+                                .orElseThrow();
+        byte[] content = disk.contentOf(file);
+        long places =
+                ByteBuffer.wrap(content)
+                        .order(ByteOrder.LITTLE_ENDIAN)
+                        .getLong(content.length - 9 - 3 * 16);
+        disk.flipBit(file, Byte.SIZE * (places + (long) Integer.BYTES * number));
+    }
+}

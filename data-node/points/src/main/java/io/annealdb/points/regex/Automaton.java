@@ -29,7 +29,8 @@ final class Automaton {
 
         private final int[] steps;
         private final Side before;
-        private final Link[] links = new Link[LINKS]; // by the letter's last bits
+        private final Link[] links = new Link[LINKS]; // by the character's last bits
+        private Boolean foundAtEnd; // null until a text has ended here
 
         private State(int[] steps, Side before) {
             this.steps = steps;
@@ -99,7 +100,12 @@ final class Automaton {
     }
 
     boolean foundAtEnd(State state) {
-        return reached(state, Side.NONE, -1).get(Program.MATCH);
+        Boolean found = state.foundAtEnd;
+        if (found == null) {
+            found = reached(state, Side.NONE, -1).get(Program.MATCH);
+            state.foundAtEnd = found;
+        }
+        return found;
     }
 
     /**

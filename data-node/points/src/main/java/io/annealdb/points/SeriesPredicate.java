@@ -2,6 +2,7 @@ package io.annealdb.points;
 
 import io.annealdb.points.regex.TextPattern;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Which series a read or a delete speaks of, by names alone: it means the same on every node, also
@@ -9,6 +10,14 @@ import java.util.List;
  */
 public sealed interface SeriesPredicate {
     boolean matches(SeriesKey series);
+
+    /** The measurement of all series that match, where the predicate begins by naming it. */
+    default Optional<String> onlyMeasurement() {
+        if (this instanceof All all && !all.parts().isEmpty()) {
+            return all.parts().get(0).onlyMeasurement();
+        }
+        return this instanceof MeasurementIs only ? Optional.of(only.name()) : Optional.empty();
+    }
 
     /** Every series. */
     record Every() implements SeriesPredicate {

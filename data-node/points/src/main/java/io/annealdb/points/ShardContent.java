@@ -46,8 +46,9 @@ public interface ShardContent extends NameSource {
      * @param maxTime last time in ns, included
      * @param rowsMax rows of a series after which no more are needed; some may come all the same
      * @param ranges of some of the fields; rows outside may come all the same
-     * @param ranking present if rowsMax counts the rows of all series together: only the first in
-     *     order of time, of the values of these tags, and of the series' keys are needed
+     * @param ranking present if rowsMax counts the rows of all series of a measurement together:
+     *     only the first in order of time, of the values of these tags, and of the series' keys are
+     *     needed
      * @param filter leaves out more rows, for a shard that applies it
      */
     record Scan(

@@ -47,7 +47,16 @@ class ManyShardGroupsTest {
                 "SELECT last(f), last(nowhere) FROM m",
                 "SELECT first(g), f FROM m WHERE f > 97 AND h = 'h5'",
                 "SELECT last(f) FROM m, n WHERE time < 7500",
-                "SELECT first(*) FROM /.*/ ORDER BY time DESC"
+                "SELECT first(*) FROM /.*/ ORDER BY time DESC",
+                "SELECT * FROM /.*/ LIMIT 1",
+                "SELECT * FROM n, m, m ORDER BY time DESC LIMIT 70 OFFSET 300",
+                "SELECT g, h FROM /.*/ LIMIT 3",
+                "SELECT f * 2 FROM /.*/ WHERE f > 99 OR f = 1 LIMIT 5",
+                "SELECT f FROM /.*/ WHERE h != 'h4' LIMIT 2000",
+                "SELECT * FROM /.*/ GROUP BY * LIMIT 2 SLIMIT 2",
+                "SELECT last(f) FROM m, m, n GROUP BY h, nowhere SLIMIT 3 SOFFSET 10",
+                "SELECT count(f) FROM /.*/ GROUP BY nowhere SLIMIT 1",
+                "SELECT g FROM m WHERE h =~ /1/ GROUP BY h ORDER BY time DESC SLIMIT 2 SOFFSET 1"
             })
     void theAnswerIsThatOfOneShardGroup(String statement) {
         String expected = Answer.of(cluster(1_000_000), statement);
@@ -67,6 +76,30 @@ class ManyShardGroupsTest {
         assertThat(scans(cluster(1_000), "SELECT last(f) FROM m")).isEqualTo(2);
         assertThat(scans(cluster(1_000), "SELECT first(f), first(g) FROM m")).isEqualTo(3 * 2);
         assertThat(scans(cluster(1_000), "SELECT last(f) FROM m GROUP BY h")).isEqualTo(GROUPS * 2);
+    }
+
+    @Test
+    void aLimitOfSeveralMeasurementsEndsWhereEachHasItsRows() {
+        assertThat(scans(cluster(1_000), "SELECT f FROM /.*/ LIMIT 1"))
+                .as("n is in the fifth group")
+                .isEqualTo(5 * 2);
+        assertThat(scans(cluster(1_000).write("db", "n f=1 3"), "SELECT f FROM /.*/ LIMIT 1"))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aSliceHasTheGroupsThatComeFirstInAnyShard() {
+        FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
+        for (int pod = 0; pod < 60; pod++) {
+            cluster.write(
+                    "db",
+                    "m,app=a" + (79 - pod) / 2 + ",pod=p" + pod + " f=" + pod + "i " + pod * 10);
+        }
+        assertThat(Answer.of(cluster, "SELECT sum(f) FROM m GROUP BY app SLIMIT 2 SOFFSET 1"))
+                .isEqualTo(
+                        Answer.of(
+                                cluster, "SELECT sum(f) FROM m WHERE app =~ /a1[12]/ GROUP BY app"))
+                .contains("a12");
     }
 
     @Test

@@ -69,6 +69,11 @@ class FilteredScanTest {
     }
 
     private static List<Long> times(ShardView.Filter filter, boolean ascending) throws IOException {
+        return times(shard, filter, ascending);
+    }
+
+    private static List<Long> times(Shard shard, ShardView.Filter filter, boolean ascending)
+            throws IOException {
         ShardView.Scan scan =
                 new ShardView.Scan(
                         new SeriesPredicate.Every(),
@@ -116,6 +121,26 @@ class FilteredScanTest {
                 .containsAll(
                         LongStream.range(0, 3 * SERIES).map(n -> n * 1_001 + 1).boxed().toList())
                 .hasSizeLessThan(40);
+    }
+
+    @Test
+    void measurementsAroundOneWhoseRankingIsGivenUpGiveTheirRowsOnce() throws IOException {
+        Fixture fixture = new Fixture(2);
+        Rows.Builder rows = Rows.builder();
+        Stamp stamp = fixture.rows.anyStamp();
+        int each = 160_000;
+        for (int time = 0;
+                time < 3 * each;
+                time += time / each == 1 || time % each < 20 ? 1 : each - 20) {
+            SeriesKey key = SeriesKey.ofCanonical("m" + time / each + ",s=" + time % 10);
+            rows.add(key, time, stamp, Map.of("v", new FieldValue.IntegerValue(time)));
+        }
+        fixture.shard.store(rows.build());
+        ShardView.Filter rare =
+                new ShardView.Filter(new Multiples(each), 5, Optional.of(List.of()));
+        assertThat(times(fixture.shard, rare, true))
+                .containsOnlyOnce(1L, each + 1L, 2L * each + 1)
+                .hasSizeLessThan(10);
     }
 
     @Test

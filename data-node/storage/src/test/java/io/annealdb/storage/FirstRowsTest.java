@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,41 @@ class FirstRowsTest {
         assertThat(given).hasSize(4).isSorted();
     }
 
+    /** The keys of m! stand between those of m without tags and with them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eachMeasurementGivesItsFirstRowsAndLittleElse(boolean flushed) throws IOException {
+        Fixture fixture = new Fixture(1);
+        Random random = fixture.random;
+        Stamp stamp = fixture.rows.anyStamp();
+        Rows.Builder rows = Rows.builder();
+        Map<String, Integer> sizes =
+                Map.of("a", 1, "b", 7, "m", 3_000, "m!", 8, "m n", 2_000, "z", 2);
+        sizes.forEach(
+                (name, size) -> {
+                    for (int row = 0; row < 2 * size; row++) {
+                        Map<String, String> tags =
+                                row % size == 0 ? Map.of() : Map.of("host", "h" + row % size);
+                        rows.add(
+                                SeriesKey.of(name, tags),
+                                row / size * 500 + row * 7919L % 500,
+                                stamp,
+                                Map.of("v", new FieldValue.IntegerValue(row)));
+                    }
+                });
+        fixture.shard.store(rows.build());
+        if (flushed) {
+            fixture.shard.flush();
+        }
+        try (ShardView view = fixture.shard.view()) {
+            for (int round = 0; round < 8; round++) {
+                ShardView.Scan all =
+                        new ShardView.Scan(EVERY, List.of("v"), 0, 999, round % 2 == 0);
+                assertThat(assertRanked(view, all, random)).hasSizeLessThan(200);
+            }
+        }
+    }
+
     private static void assertFirstRows(Shard shard, Random random) throws IOException {
         List<String> fields = new ArrayList<>(RandomRows.FIELDS);
         while (fields.size() > 1 && random.nextBoolean()) {
@@ -94,18 +130,23 @@ class FirstRowsTest {
                 assertThat(scan(view, fields, from, to, ascending, 1))
                         .isEqualTo(scan(view, fields, from, to, ascending, Long.MAX_VALUE));
                 assertRanked(view, new ShardView.Scan(EVERY, fields, from, to, ascending), random);
+                for (String name : view.measurements(EVERY)) {
+                    SeriesPredicate named = new SeriesPredicate.MeasurementIs(name);
+                    assertRanked(
+                            view, new ShardView.Scan(named, fields, from, to, ascending), random);
+                }
             }
         }
     }
 
-    private static void assertRanked(ShardView view, ShardView.Scan all, Random random) {
+    private static List<Row> assertRanked(ShardView view, ShardView.Scan all, Random random) {
         int rowsMax = 1 + random.nextInt(random.nextBoolean() ? 3 : 40);
         List<String> tags = random.nextBoolean() ? List.of() : List.of("none", "host");
         List<Row> given =
                 inOrder(
                         view,
                         new ShardView.Scan(
-                                EVERY,
+                                all.series(),
                                 all.fields(),
                                 all.minTime(),
                                 all.maxTime(),
@@ -115,9 +156,22 @@ class FirstRowsTest {
                                 Optional.of(tags),
                                 Optional.empty()),
                         tags);
-        assertThat(given.stream().limit(rowsMax).toList())
-                .isEqualTo(inOrder(view, all, tags).stream().limit(rowsMax).toList());
-        assertThat(given).hasSizeLessThanOrEqualTo(2 * rowsMax);
+        assertThat(firstOfEachMeasurement(given, rowsMax))
+                .isEqualTo(firstOfEachMeasurement(inOrder(view, all, tags), rowsMax));
+        if (all.series().onlyMeasurement().isPresent()) {
+            assertThat(given).hasSizeLessThanOrEqualTo(2 * rowsMax);
+        }
+        return given;
+    }
+
+    private static Map<String, List<Row>> firstOfEachMeasurement(List<Row> inOrder, int rowsMax) {
+        return inOrder.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                row -> row.series().measurement(),
+                                Collectors.collectingAndThen(
+                                        Collectors.toList(),
+                                        rows -> rows.subList(0, Math.min(rowsMax, rows.size())))));
     }
 
     private record Row(long time, SeriesKey series, List<Object> values) {}

@@ -63,7 +63,10 @@ final class ShortReads {
 
     /** Whether its limit leaves no more rows than an answer may have. */
     private static boolean endsEarly(ShardContent.Scan scan, ScanCost cost) {
-        long limited = scan.ranking().isPresent() ? 1 : cost.series();
+        long limited =
+                scan.ranking().isPresent() && scan.series().onlyMeasurement().isPresent()
+                        ? 1
+                        : cost.series();
         long rowBytes = Long.BYTES * (1L + scan.fields().size());
         return scan.rowsMax() <= SCAN_BYTES_MAX / rowBytes / Math.max(1, limited);
     }

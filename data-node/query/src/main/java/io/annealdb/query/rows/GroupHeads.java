@@ -13,6 +13,7 @@ import io.annealdb.query.plan.BoundSelect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -47,6 +48,10 @@ public final class GroupHeads implements Iterator<GroupKey> {
     private final FieldType[] types;
     private final FirstRows first;
     private final QueryContext context;
+
+    /** Null unless a measurement is read only until it has its rows. */
+    private RowFetch inBatches;
+
     private long bytesMax;
 
     private List<Head> heads = new ArrayList<>();
@@ -100,6 +105,16 @@ public final class GroupHeads implements Iterator<GroupKey> {
         this.types = types;
         this.held = new PackedRuns(columns);
         this.first = new FirstRows(order, rowsMax, this.context);
+    }
+
+    /**
+     * Has a few shard groups read at a time, each time of those measurements alone that need more
+     * rows. For a limit on groups that are whole measurements.
+     *
+     * @param fetch asks for the rows of a batch, where these are few
+     */
+    public void readInBatches(RowFetch fetch) {
+        inBatches = fetch;
     }
 
     /** How many rows the largest of the groups has that are held. */
@@ -177,9 +192,43 @@ public final class GroupHeads implements Iterator<GroupKey> {
                         ? List.of(read.sources())
                         : TimeBatches.shardGroups(read, ascending);
         filled = new FilledGroups(first.rowsMax(), shardGroups.size());
+        try {
+            return inBatches == null
+                    ? takeAll(read.from(sources(shardGroups)), shardGroups, from)
+                    : takeInBatches(read, shardGroups, from);
+        } finally {
+            filled = null;
+        }
+    }
+
+    private static List<SeriesSource> sources(List<List<SeriesSource>> shardGroups) {
         List<SeriesSource> inOrder = new ArrayList<>();
         shardGroups.forEach(inOrder::addAll);
-        try (SourceScans scans = read.scans(inOrder, first.rowsMax(), context)) {
+        return inOrder;
+    }
+
+    private boolean takeInBatches(
+            MeasurementRead read, List<List<SeriesSource>> shardGroups, GroupKey from) {
+        Set<String> open = new HashSet<>(read.measurements());
+        for (List<List<SeriesSource>> batch : TimeBatches.inBatches(shardGroups)) {
+            open.removeIf(name -> !isNeeded(GroupKey.of(name, tags, List.of()), from));
+            if (open.isEmpty()) {
+                break;
+            }
+            MeasurementRead some = read.of(Set.copyOf(open)).from(sources(batch));
+            if (!takeAll(inBatches.of(List.of(some), first.rowsMax()).get(0), batch, from)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * @param read has the sources of these shard groups, in their order
+     */
+    private boolean takeAll(
+            MeasurementRead read, List<List<SeriesSource>> shardGroups, GroupKey from) {
+        try (SourceScans scans = read.scans(read.sources(), first.rowsMax(), context)) {
             for (List<SeriesSource> shards : shardGroups) {
                 for (int shard = 0; shard < shards.size(); shard++) {
                     if (!takeAll(scans.next(), from)) {
@@ -189,8 +238,6 @@ public final class GroupHeads implements Iterator<GroupKey> {
                 filled.nextShardGroup();
             }
             return true;
-        } finally {
-            filled = null;
         }
     }
 
@@ -231,10 +278,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
             series = run.series();
             rows = 0;
             GroupKey key = groupOf.apply(series);
-            boolean inTurn =
-                    (from == null || !isBefore(key, from)) && (rest == null || isBefore(key, rest));
-            boolean needed = (wanted == null || wanted.contains(key)) && !filled.isFilled(key);
-            group = inTurn && needed ? key : null;
+            group = isNeeded(key, from) ? key : null;
         }
         if (group != null && rows < first.rowsMax()) {
             int size = (int) Math.min(run.size(), first.rowsMax() - rows);
@@ -242,6 +286,13 @@ public final class GroupHeads implements Iterator<GroupKey> {
             filled.add(group, size);
             rows += size;
         }
+    }
+
+    /** Whether this pass takes further rows of a group. */
+    private boolean isNeeded(GroupKey key, GroupKey from) {
+        boolean inTurn =
+                (from == null || !isBefore(key, from)) && (rest == null || isBefore(key, rest));
+        return inTurn && (wanted == null || wanted.contains(key)) && !filled.isFilled(key);
     }
 
     private void hold(GroupKey key, StoredRun run) {

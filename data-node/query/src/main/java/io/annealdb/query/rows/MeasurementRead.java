@@ -125,7 +125,11 @@ public final class MeasurementRead {
 
     /** The same rows, out of other sources. */
     public MeasurementRead from(List<SeriesSource> sources) {
-        MeasurementRead other = new MeasurementRead(this, found.withSources(sources), names);
+        return copy(found.withSources(sources), names);
+    }
+
+    private MeasurementRead copy(FoundMeasurement where, Set<String> measurements) {
+        MeasurementRead other = new MeasurementRead(this, where, measurements);
         other.wanted = wanted;
         other.rows = rows;
         other.reader = reader;
@@ -143,7 +147,15 @@ public final class MeasurementRead {
         return other;
     }
 
-    /** The same for a statement with one group: its limit counts the rows of all series. */
+    /** The same of only some of its measurements; at least one. */
+    MeasurementRead of(Set<String> measurements) {
+        return copy(found, measurements);
+    }
+
+    /**
+     * The same for a statement without tags to group by: its limit counts the rows of a
+     * measurement.
+     */
     public MeasurementRead ranked(RowOrder order) {
         MeasurementRead other = from(sources());
         other.ranking = shardsCanLimit() ? order.tags() : Optional.empty();

@@ -70,6 +70,10 @@ public final class SeriesGroups {
     private final long sliceEnd;
     private final QueryContext context;
     private final HeldBytes held;
+
+    /** The series of the slice's groups, where these were found first. */
+    private final Optional<SeriesPredicate> picked;
+
     private long bytes;
 
     /**
@@ -90,10 +94,15 @@ public final class SeriesGroups {
         this.sliceEnd = sliced ? endOfSlice(select) : Long.MAX_VALUE;
         long seriesMax = context.limits().maxSelectSeries();
         List<String> tags = sortedDimensions(bound);
+        this.picked =
+                sliced && seriesMax <= 0
+                        ? new SlicePicker(sliceStart, sliceEnd, tags)
+                                .pick(reads, shards, pageBytes())
+                        : Optional.empty();
         Set<SeriesKey> seen = new HashSet<>();
         for (MeasurementRead read : reads) {
-            Map<ShardSource, Page<SeriesKey>> begun = firstPages(read, shards);
-            SeriesPredicate where = read.series();
+            SeriesPredicate where = picked.map(read::among).orElse(read).series();
+            Map<ShardSource, Page<SeriesKey>> begun = firstPages(read, where, shards);
             for (SeriesSource source : read.sources()) {
                 if (source instanceof FetchedRows fetched && fetched.isEmpty()) {
                     continue;
@@ -122,7 +131,7 @@ public final class SeriesGroups {
             throw new QueryException(
                     "max-select-series limit exceeded: (" + seen.size() + "/" + seriesMax + ")");
         }
-        if (sliced) {
+        if (sliced && picked.isEmpty()) {
             keepSlice(groups, sliceStart, SeriesGroups::heapBytesOfParts);
         }
     }
@@ -179,7 +188,8 @@ public final class SeriesGroups {
     }
 
     /** Of all shards at once, so that none is waited for alone where series are few. */
-    private Map<ShardSource, Page<SeriesKey>> firstPages(MeasurementRead read, OpenShards shards) {
+    private Map<ShardSource, Page<SeriesKey>> firstPages(
+            MeasurementRead read, SeriesPredicate where, OpenShards shards) {
         Map<ShardSource, Page<SeriesKey>> pages = new HashMap<>();
         List<ShardSource> stored =
                 Each.map(
@@ -188,9 +198,7 @@ public final class SeriesGroups {
         if (stored.size() > 1) {
             long share = Math.max(1, pageBytes() / stored.size());
             shards.ask(
-                    stored,
-                    new Question.Series(read.series(), new Page.Wanted<>(null, share)),
-                    pages::put);
+                    stored, new Question.Series(where, new Page.Wanted<>(null, share)), pages::put);
         }
         return pages;
     }
@@ -272,14 +280,14 @@ public final class SeriesGroups {
                 .orElse(series);
     }
 
-    /** The series of these groups by name; empty if they are many. */
+    /** The series of these groups by their keys, else by their tags; empty if both are too many. */
     private Optional<SeriesPredicate> named() {
         Set<SeriesKey> named = new HashSet<>();
         for (List<Part> parts : groups.values()) {
             for (Part part : parts) {
                 named.addAll(part.named());
                 if (!part.isFew() || named.size() > SLICE_NAMED_MAX) {
-                    return Optional.empty();
+                    return picked;
                 }
             }
         }

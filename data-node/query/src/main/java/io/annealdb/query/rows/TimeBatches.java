@@ -76,6 +76,11 @@ public final class TimeBatches implements OrderedRows {
                 context);
     }
 
+    /** Shard groups, cut into batches that grow. */
+    static List<List<List<SeriesSource>>> inBatches(List<List<SeriesSource>> shardGroups) {
+        return batches(Each.map(shardGroups, List::of), 1, group -> 0);
+    }
+
     /** The sources of a read by shard group, in order of time. */
     static List<List<SeriesSource>> shardGroups(MeasurementRead read, boolean ascending) {
         return shardGroups(read.sources(), TimeBatches::times, ascending);

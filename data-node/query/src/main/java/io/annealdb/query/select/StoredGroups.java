@@ -14,6 +14,7 @@ import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.MergedSeries;
 import io.annealdb.query.rows.OrderedRows;
+import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
@@ -62,18 +63,44 @@ final class StoredGroups {
             boolean several,
             StoredColumns plain,
             OpenShards shards) {
+        Set<GroupKey> wanted = listed == null ? null : listed.keys();
+        heads = headsOf(reads, wanted, several, plain).filter(GroupHeads::read).orElse(null);
+        return heads != null ? heads : oneByOne(reads, listed, shards);
+    }
+
+    /**
+     * The same where a limit counts the rows of each of several measurements, and may be reached
+     * long before the last shard.
+     *
+     * @param reads of which nothing is fetched yet
+     */
+    Iterator<GroupKey> beginInBatches(
+            List<MeasurementRead> reads, StoredColumns plain, OpenShards shards) {
+        Optional<GroupHeads> first = headsOf(reads, null, true, plain);
+        first.ifPresent(some -> some.readInBatches(new RowFetch(shards, context)));
+        heads = first.filter(GroupHeads::read).orElse(null);
+        return heads != null
+                ? heads
+                : oneByOne(new RowFetch(shards, context).of(reads, rowsMax), null, shards);
+    }
+
+    /** Empty where the rows of all groups cannot come out of one scan. */
+    private Optional<GroupHeads> headsOf(
+            List<MeasurementRead> reads,
+            Set<GroupKey> wanted,
+            boolean several,
+            StoredColumns plain) {
         // Rows that are read together have one type a column.
         boolean oneType = !Iterables.any(bound.columns(), ColumnRef::asStored);
-        if (oneType && readTogether(reads, several)) {
-            Set<GroupKey> wanted = listed == null ? null : listed.keys();
-            GroupHeads first =
-                    new GroupHeads(
-                            reads, bound, wanted, plain, fieldTypes, order, rowsMax, context);
-            if (first.read()) {
-                heads = first;
-                return heads;
-            }
-        }
+        return oneType && readTogether(reads, several)
+                ? Optional.of(
+                        new GroupHeads(
+                                reads, bound, wanted, plain, fieldTypes, order, rowsMax, context))
+                : Optional.empty();
+    }
+
+    private Iterator<GroupKey> oneByOne(
+            List<MeasurementRead> reads, SeriesGroups listed, OpenShards shards) {
         SeriesGroups all =
                 listed != null ? listed : new SeriesGroups(reads, bound, shards, context);
         List<GroupKey> inOrder = all.inOrder(bound.select().ascending());

@@ -66,15 +66,16 @@ final class StoredSelect extends SelectRun {
                 Each.filter(
                         Each.map(reads, read -> read.showing(wanted, tags)),
                         MeasurementRead::givesRows);
-        boolean oneLimitedGroup =
-                rowsMax < Long.MAX_VALUE
-                        && shown.size() == 1
-                        && bound.dimensions().isEmpty()
-                        && !limitsSeries();
+        boolean oneLimitedGroup = limitsMeasurements() && shown.size() == 1;
         this.reads = oneLimitedGroup ? List.of(shown.get(0).ranked(RowOrder.of(bound))) : shown;
         this.plain = PlainColumns.of(bound);
         this.stored = new StoredGroups(bound, this.context);
         this.inBatches = oneLimitedGroup && TimeBatches.areWorthIt(this.reads.get(0));
+    }
+
+    /** Whether a LIMIT counts the rows of each measurement as a whole. */
+    private boolean limitsMeasurements() {
+        return rowsMax < Long.MAX_VALUE && bound.dimensions().isEmpty() && !limitsSeries();
     }
 
     @Override
@@ -100,6 +101,13 @@ final class StoredSelect extends SelectRun {
         SeriesGroups listed = null;
         if (together == null) {
             together = MeasurementRead.together(reads);
+            if (reads.size() > 1 && limitsMeasurements()) {
+                RowOrder order = RowOrder.of(bound);
+                together = Each.map(together, read -> read.ranked(order));
+                if (Iterables.any(together, TimeBatches::areWorthIt)) {
+                    return stored.beginInBatches(together, plain, shards);
+                }
+            }
             RowFetch fetch = new RowFetch(shards, context);
             if (limitsSeries()) {
                 listed = new SeriesGroups(together, bound, shards, context);

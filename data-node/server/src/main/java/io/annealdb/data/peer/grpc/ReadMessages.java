@@ -49,8 +49,11 @@ final class ReadMessages {
 
     static ScanRequest encode(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
         ScanRequest.Builder out = ScanRequest.newBuilder();
-        scan.ranking().ifPresent(tags -> out.setRanking(ranking(tags)));
-        scan.filter().ifPresent(filter -> out.setFilter(encode(filter)));
+        boolean ofOne = scan.series().onlyMeasurement().isPresent();
+        scan.ranking()
+                .map(ReadMessages::ranking)
+                .ifPresent(ofOne ? out::setRanking : out::setRankingByMeasurement);
+        scan.filter().ifPresent(filter -> out.setFilter(encode(filter, ofOne)));
         return out.setShardId(shard.value())
                 .setPredicate(encode(scan.series()))
                 .addAllFields(scan.fields())
@@ -63,17 +66,23 @@ final class ReadMessages {
                 .build();
     }
 
-    private static ScanFilterProto.Builder encode(ShardContent.Filter filter) {
+    private static ScanFilterProto.Builder encode(ShardContent.Filter filter, boolean ofOne) {
         ScanFilterProto.Builder out =
                 ScanFilterProto.newBuilder()
                         .setCondition(UnsafeByteOperations.unsafeWrap(filter.picker().encode()))
                         .setRowsMax(limit(filter.rowsMax()));
-        filter.ranking().ifPresent(tags -> out.setRanking(ranking(tags)));
+        filter.ranking()
+                .map(ReadMessages::ranking)
+                .ifPresent(ofOne ? out::setRanking : out::setRankingByMeasurement);
         return out;
     }
 
-    private static RowRanking.Builder ranking(List<String> tags) {
-        return RowRanking.newBuilder().addAllTags(tags);
+    private static RowRanking ranking(List<String> tags) {
+        return RowRanking.newBuilder().addAllTags(tags).build();
+    }
+
+    private static Optional<List<String>> tags(boolean present, RowRanking ranking) {
+        return present ? Optional.of(ranking.getTagsList()) : Optional.empty();
     }
 
     private static long limit(long rowsMax) {
@@ -102,9 +111,12 @@ final class ReadMessages {
                 request.getAscending(),
                 rowsMax(request.getRowsMax()),
                 Each.map(request.getRangesList(), ReadMessages::decode),
-                request.hasRanking()
-                        ? Optional.of(request.getRanking().getTagsList())
-                        : Optional.empty(),
+                tags(request.hasRanking(), request.getRanking())
+                        .or(
+                                () ->
+                                        tags(
+                                                request.hasRankingByMeasurement(),
+                                                request.getRankingByMeasurement())),
                 request.hasFilter() ? filter(request) : Optional.empty());
     }
 
@@ -117,9 +129,12 @@ final class ReadMessages {
                             ScanFilter.decode(
                                     sent.getCondition().toByteArray(), request.getFieldsList()),
                             rowsMax(sent.getRowsMax()),
-                            sent.hasRanking()
-                                    ? Optional.of(sent.getRanking().getTagsList())
-                                    : Optional.empty()));
+                            tags(sent.hasRanking(), sent.getRanking())
+                                    .or(
+                                            () ->
+                                                    tags(
+                                                            sent.hasRankingByMeasurement(),
+                                                            sent.getRankingByMeasurement()))));
         } catch (MalformedException e) {
             return Optional.empty();
         }

@@ -16,6 +16,10 @@ final class LanesByMeasurement {
         this.only = lanes.size() == 1 ? lanes.values().iterator().next() : null;
     }
 
+    boolean isOfOne() {
+        return only != null;
+    }
+
     /** Those of a series that the scan reads. */
     ScanLanes of(SeriesKey series) {
         return only == null ? lanes.get(series.measurement()) : only;

@@ -1,10 +1,14 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.SeriesKey;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -25,6 +29,16 @@ final class ListedCandidates implements Candidates {
      */
     ListedCandidates(int[] ids, IntFunction<SeriesKey> keys, RoaringBitmap numbers) {
         this(ids, 0, ids.length, keys, numbers);
+    }
+
+    /** In any order; some may come several times. */
+    static ListedCandidates of(List<Candidate> series) {
+        Map<Integer, SeriesKey> keys = new HashMap<>();
+        series.forEach(each -> keys.put(each.id(), each.key()));
+        List<Integer> sorted = new ArrayList<>(keys.keySet());
+        sorted.sort(Comparator.comparing(keys::get));
+        int[] ids = Ints.toArray(sorted);
+        return new ListedCandidates(ids, keys::get, RoaringBitmap.bitmapOf(ids));
     }
 
     private ListedCandidates(

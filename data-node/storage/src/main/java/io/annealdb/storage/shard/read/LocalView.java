@@ -352,7 +352,8 @@ public final class LocalView extends IndexedNames implements ShardView {
             return List.of();
         }
         Map<String, ScanLanes> lanesOf = new HashMap<>();
-        for (String name : measurements(scan.series(), series)) {
+        for (String name :
+                scan.series().onlyMeasurement().map(Set::of).orElseGet(series::measurements)) {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
@@ -362,17 +363,6 @@ public final class LocalView extends IndexedNames implements ShardView {
             parts.add(new SnapshotPart(snapshot, some, lanes, scan));
         }
         return parts;
-    }
-
-    /** Those of some series; mostly the predicate names the only one. */
-    private static Set<String> measurements(SeriesPredicate predicate, Candidates series) {
-        SeriesPredicate first =
-                predicate instanceof SeriesPredicate.All all && !all.parts().isEmpty()
-                        ? all.parts().get(0)
-                        : predicate;
-        return first instanceof SeriesPredicate.MeasurementIs only
-                ? Set.of(only.name())
-                : series.measurements();
     }
 
     private static int partCount(Scan scan, Candidates series) {

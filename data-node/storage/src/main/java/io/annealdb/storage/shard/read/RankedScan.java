@@ -1,7 +1,8 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Iterators;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagFinder;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockFile;
@@ -10,16 +11,15 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
-import org.roaringbitmap.RoaringBitmap;
 
 /**
- * The first rows of many series together, as {@link ShardView.Scan#ranking} has them. The times of
- * blocks and caches bound what a series can contribute, so few series are decoded. For one thread.
+ * The first rows of many series of a measurement together, as {@link ShardView.Scan#ranking} has
+ * them. The times of blocks and caches bound what a series can contribute, so few series are
+ * decoded. For one thread.
  *
  * <pre>
  *   series ── bound beats the last row kept? ─▶ batch ── best bound first ─▶ times of its rows
@@ -54,7 +54,7 @@ final class RankedScan {
 
     private long leftOut;
 
-    private RankedScan(Snapshot snapshot, LanesByMeasurement lanesOf, ShardView.Scan scan) {
+    RankedScan(Snapshot snapshot, LanesByMeasurement lanesOf, ShardView.Scan scan) {
         this.snapshot = snapshot;
         this.lanesOf = lanesOf;
         this.scan = scan;
@@ -71,11 +71,24 @@ final class RankedScan {
 
     static Iterator<SeriesColumns> rows(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
+        if (!lanesOf.isOfOne()) {
+            return Iterators.concat(new RankedMeasurements(snapshot, series, lanesOf, scan));
+        }
         RankedScan ranked = new RankedScan(snapshot, lanesOf, scan);
-        ranked.rank(series);
-        return ranked.isGivenUp()
-                ? new SnapshotScan(snapshot, series, lanesOf, ranked.narrowed())
-                : ranked.rowsKept();
+        return ranked.firstRows(series.iterator(), SeriesPlaces.of(snapshot, series))
+                .orElseGet(() -> new SnapshotScan(snapshot, series, lanesOf, ranked.narrowed()));
+    }
+
+    /**
+     * Ranks the series of one measurement; those of the call before are forgotten.
+     *
+     * @param places none of these series was looked for in them yet
+     * @return empty if it was given up, and a plain scan is to be read
+     */
+    Optional<Iterator<SeriesColumns>> firstRows(Iterator<Candidate> series, SeriesPlaces places) {
+        kept.clear();
+        rank(series, places);
+        return isGivenUp() ? Optional.empty() : Optional.of(rowsKept());
     }
 
     /** Where a row stands in the order of the scan. */
@@ -109,11 +122,10 @@ final class RankedScan {
         }
     }
 
-    private void rank(Candidates series) {
-        SeriesPlaces places = SeriesPlaces.of(snapshot, series);
+    private void rank(Iterator<Candidate> series, SeriesPlaces places) {
         List<Rank> batch = new ArrayList<>();
-        for (Candidate each : series) {
-            Rank bound = bound(each, places);
+        while (series.hasNext()) {
+            Rank bound = bound(series.next(), places);
             if (bound != null && isAmongFirst(bound)) {
                 batch.add(bound);
             }
@@ -230,14 +242,7 @@ final class RankedScan {
     }
 
     private Iterator<SeriesColumns> rowsKept() {
-        Map<Integer, SeriesKey> keys = new HashMap<>();
-        kept.forEach(row -> keys.put(row.series.id(), row.series.key()));
-        int[] ids =
-                keys.keySet().stream()
-                        .sorted(Comparator.comparing(keys::get))
-                        .mapToInt(Integer::intValue)
-                        .toArray();
-        Candidates series = new ListedCandidates(ids, keys::get, RoaringBitmap.bitmapOf(ids));
+        Candidates series = ListedCandidates.of(Each.map(kept, row -> row.series));
         return new SnapshotScan(snapshot, series, lanesOf, narrowed());
     }
 }

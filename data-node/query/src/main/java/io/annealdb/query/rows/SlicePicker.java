@@ -1,0 +1,145 @@
+package io.annealdb.query.rows;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Finds the groups that SLIMIT and SOFFSET pick, out of the series of all shards together. Each
+ * node merges the names of its shards, so a series that is in all of them is listed once. For one
+ * thread.
+ */
+final class SlicePicker {
+    /** Fewer shards are asked one by one at once: that saves an exchange. */
+    private static final int SHARDS_MIN = 4;
+
+    /** Groups up to the end of the slice, of all measurements: some MB of heap. */
+    private static final int HELD_MAX = 8_192;
+
+    /** Of the predicate that names the groups, which each shard evaluates. */
+    private static final int TERMS_MAX = 2_048;
+
+    private static final int TEXT_BYTES_MAX = 64 << 10;
+
+    private static final Comparator<GroupKey> ORDER =
+            GroupKey.PICKING.thenComparing(Comparator.naturalOrder());
+
+    private final long start;
+    private final long end;
+    private final Function<SeriesKey, GroupKey> groupOf;
+
+    /** By measurement: the first groups, each with its series if it has only one. */
+    private final Map<String, NavigableMap<GroupKey, Optional<SeriesKey>>> first = new HashMap<>();
+
+    /**
+     * @param start how many groups of a measurement come before the slice
+     * @param end the same with those of the slice
+     * @param tags that series are grouped by, sorted
+     */
+    SlicePicker(long start, long end, List<String> tags) {
+        this.start = start;
+        this.end = end;
+        this.groupOf = GroupKey.by(tags);
+    }
+
+    /**
+     * The series of the picked groups; once.
+     *
+     * @param pageBytes heap for names that are being listed
+     * @return empty where asking first does not pay, or the groups are too many to be named
+     */
+    Optional<SeriesPredicate> pick(List<MeasurementRead> reads, OpenShards shards, long pageBytes) {
+        long measurements = Math.max(1, Each.sum(reads, read -> read.measurements().size()));
+        if (end == start
+                || end > HELD_MAX / measurements
+                || end - start > TERMS_MAX / measurements
+                || !Iterables.all(reads, SlicePicker::isOfManyShards)) {
+            return Optional.empty();
+        }
+        for (MeasurementRead read : reads) {
+            list(read, shards, pageBytes);
+        }
+        return named();
+    }
+
+    private static boolean isOfManyShards(MeasurementRead read) {
+        return read.sources().size() >= SHARDS_MIN
+                && Iterables.all(read.sources(), ShardSource.class::isInstance);
+    }
+
+    private void list(MeasurementRead read, OpenShards shards, long pageBytes) {
+        List<ShardSource> stored = Each.map(read.sources(), ShardSource.class::cast);
+        SeriesPredicate where = read.series();
+        SeriesKey after = null;
+        do {
+            // One page of all nodes, and one that is added to it.
+            Page.Wanted<SeriesKey> wanted = new Page.Wanted<>(after, Math.max(1, pageBytes / 2));
+            Page.Builder<SeriesKey> merged = new Page.Builder<>(wanted);
+            shards.askMerged(stored, new Question.Series(where, wanted), merged::add);
+            Page<SeriesKey> page = merged.build();
+            page.names().forEach(this::add);
+            after = page.more() ? Iterables.getLast(page.names()) : null;
+        } while (after != null);
+    }
+
+    private void add(SeriesKey series) {
+        GroupKey group = groupOf.apply(series);
+        NavigableMap<GroupKey, Optional<SeriesKey>> groups =
+                first.computeIfAbsent(group.measurement(), name -> new TreeMap<>(ORDER));
+        if (groups.size() < end || ORDER.compare(group, groups.lastKey()) <= 0) {
+            groups.merge(group, Optional.of(series), (one, other) -> one.filter(series::equals));
+            if (groups.size() > end) {
+                groups.pollLastEntry();
+            }
+        }
+    }
+
+    private Optional<SeriesPredicate> named() {
+        List<SeriesPredicate> picked = new ArrayList<>();
+        long terms = 0;
+        long bytes = 0;
+        for (Map<GroupKey, Optional<SeriesKey>> groups : first.values()) {
+            for (GroupKey group : Iterables.skip(groups.keySet(), (int) start)) {
+                Optional<SeriesKey> only = groups.get(group);
+                if (only.isPresent()) {
+                    picked.add(new SeriesPredicate.SeriesIs(only.get()));
+                    terms++;
+                    bytes += only.get().bytes().length;
+                } else {
+                    SeriesPredicate.All members = membersOf(group);
+                    picked.add(members);
+                    terms += members.parts().size();
+                    bytes +=
+                            group.bytes().length
+                                    + Each.sum(group.tagMap().keySet(), String::length);
+                }
+                if (terms > TERMS_MAX || bytes > TEXT_BYTES_MAX) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(new SeriesPredicate.Any(picked));
+    }
+
+    private static SeriesPredicate.All membersOf(GroupKey group) {
+        List<SeriesPredicate> parts = new ArrayList<>();
+        parts.add(new SeriesPredicate.MeasurementIs(group.measurement()));
+        group.tagMap().forEach((tag, value) -> parts.add(new SeriesPredicate.TagIs(tag, value)));
+        return new SeriesPredicate.All(parts);
+    }
+}

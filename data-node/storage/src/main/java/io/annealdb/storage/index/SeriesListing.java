@@ -34,8 +34,10 @@ public final class SeriesListing implements Closeable {
 
     /** As {@link SeriesIndex#forEachKey}. */
     void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
-        newest.forEach(keys -> keys.forEach(some, visitor));
+        // Files first: they are sorted, so whoever wants the first keys learns soon where these
+        // end.
         files.forEach(file -> file.forEach(some, after, visitor));
+        newest.forEach(keys -> keys.forEach(some, visitor));
     }
 
     /** How many some series are, in a form that can be merged with the counts of other nodes. */

@@ -2,6 +2,7 @@ package io.annealdb.storage.series;
 
 import java.util.BitSet;
 import java.util.zip.CRC32C;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -13,7 +14,10 @@ import org.roaringbitmap.RoaringBitmap;
 final class KeyPlaces {
     private static final int PAGE_SERIES = 256;
     private static final int PAGE_BYTES = PAGE_SERIES * Integer.BYTES;
-    private static final int VERIFIED_AT_ONCE = 64 * PAGE_BYTES;
+    private static final int READ_BYTES_MAX = 32 * PAGE_BYTES;
+
+    /** Pages are read together where one of so many is needed, on average. */
+    private static final int TOGETHER_SHARE = 4;
 
     /** Over so many numbers it is faster to step than to count them. */
     private static final int STEPS_MAX = 64;
@@ -50,18 +54,25 @@ final class KeyPlaces {
      * @param some all of them in this file
      */
     BitSet chunksOf(RoaringBitmap some) {
-        BitSet chunks = new BitSet();
+        long span = (long) some.last() - some.first() + 1;
+        boolean dense = some.getLongCardinality() * TOGETHER_SHARE * PAGE_SERIES > span;
+        int first = numbers.first();
+        boolean gapless = numbers.last() - first + 1 == numbers.getCardinality();
         PeekableIntIterator all = numbers.getIntIterator();
-        int rank = 0; // of the number that comes next among all
-        int page = -1;
-        byte[] places = {};
-        for (PeekableIntIterator each = some.getIntIterator(); each.hasNext(); ) {
-            rank += skipTo(each.next(), all);
-            if (rank / PAGE_SERIES != page) {
-                page = rank / PAGE_SERIES;
-                places = page(page);
+        BitSet chunks = new BitSet();
+        byte[] pages = {};
+        int from = 0; // where these begin in the section
+        int rank = 0;
+        for (IntIterator each = some.getIntIterator(); each.hasNext(); ) {
+            int number = each.next();
+            rank = gapless ? number - first : rank + skipTo(number, all);
+            int at = rank * Integer.BYTES;
+            if (at >= from + pages.length) {
+                from = at - at % PAGE_BYTES;
+                long needed = Integer.BYTES * ((long) some.last() - number) + PAGE_BYTES;
+                pages = read(from, dense ? (int) Math.min(needed, READ_BYTES_MAX) : PAGE_BYTES);
             }
-            chunks.set(Checksum.get(places, rank % PAGE_SERIES * Integer.BYTES));
+            chunks.set(Checksum.get(pages, at - from));
         }
         return chunks;
     }
@@ -79,13 +90,21 @@ final class KeyPlaces {
         return skipped;
     }
 
-    private byte[] page(int page) {
-        int from = page * PAGE_BYTES;
-        return source.read(
-                new FileSource.Place(
-                        section.offset() + from,
-                        Math.min(PAGE_BYTES, section.length() - from),
-                        pageChecksums()[page]));
+    /** Whole pages from one on, at least that one. */
+    private byte[] read(int from, int bytesMax) {
+        int length = Math.min(bytesMax - bytesMax % PAGE_BYTES, section.length() - from);
+        byte[] pages = source.read(section.offset() + from, length);
+        int[] checksums = pageChecksums();
+        for (int at = 0; at < length; at += PAGE_BYTES) {
+            if (checksums[(from + at) / PAGE_BYTES] != checksumOfPage(pages, at)) {
+                throw source.damaged(section.offset() + from + at);
+            }
+        }
+        return pages;
+    }
+
+    private static int checksumOfPage(byte[] pages, int at) {
+        return Checksum.of(pages, at, Math.min(pages.length, at + PAGE_BYTES));
     }
 
     private int[] pageChecksums() {
@@ -100,13 +119,12 @@ final class KeyPlaces {
     private int[] verify() {
         int[] checksums = new int[(section.length() + PAGE_BYTES - 1) / PAGE_BYTES];
         CRC32C whole = new CRC32C();
-        for (int from = 0; from < section.length(); from += VERIFIED_AT_ONCE) {
-            int length = Math.min(VERIFIED_AT_ONCE, section.length() - from);
+        for (int from = 0; from < section.length(); from += READ_BYTES_MAX) {
+            int length = Math.min(READ_BYTES_MAX, section.length() - from);
             byte[] bytes = source.read(section.offset() + from, length);
             whole.update(bytes);
             for (int at = 0; at < length; at += PAGE_BYTES) {
-                checksums[(from + at) / PAGE_BYTES] =
-                        Checksum.of(bytes, at, Math.min(length, at + PAGE_BYTES));
+                checksums[(from + at) / PAGE_BYTES] = checksumOfPage(bytes, at);
             }
         }
         if ((int) whole.getValue() != section.checksum()) {

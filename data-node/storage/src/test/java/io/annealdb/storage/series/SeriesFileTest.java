@@ -3,6 +3,7 @@ package io.annealdb.storage.series;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.DamagedException;
@@ -20,6 +21,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
 class SeriesFileTest {
@@ -165,6 +168,32 @@ class SeriesFileTest {
                             }
                         })
                 .isInstanceOf(InterruptedIOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 200})
+    void someSeriesAreFoundAmongNumbersWithGaps(int gapMax) throws IOException {
+        Random random = new Random(gapMax);
+        Map<String, Integer> values = new TreeMap<>();
+        for (int number = 60_000; values.size() < 30_000; number += 1 + random.nextInt(gapMax)) {
+            values.put("v" + random.nextLong(), number);
+        }
+        SeriesFile file = write("f.series", values);
+        for (int share : new int[] {3, 40, 300, 1_500}) {
+            Map<SeriesKey, Integer> wanted = new TreeMap<>();
+            values.forEach(
+                    (value, number) -> {
+                        if (random.nextInt(share) == 0) {
+                            wanted.put(key(value), number);
+                        }
+                    });
+            Map<SeriesKey, Integer> found = new TreeMap<>();
+            file.forEach(
+                    RoaringBitmap.bitmapOfUnordered(Ints.toArray(wanted.values())),
+                    null,
+                    (key, number) -> found.put(key, number) == null);
+            assertThat(found).isEqualTo(wanted);
+        }
     }
 
     @Test

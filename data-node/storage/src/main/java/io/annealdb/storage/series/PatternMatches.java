@@ -6,9 +6,10 @@ import io.annealdb.points.SeriesPredicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Which series of a database a regular expression was tried on, and which of them it matches. A
- * statement gives the same predicate to each of its shards: so it tries no name twice. Predicates
- * count by identity, and nothing is kept for another statement. For any thread.
+ * Which series of a database a regular expression, or a long list of names, was tried on, and which
+ * of them it matches. A statement gives the same predicate to each of its shards: so it tries no
+ * name twice. Predicates count by identity, and nothing is kept for another statement. For any
+ * thread.
  */
 public final class PatternMatches {
     private static final int BYTES_MAX = 8 << 20;

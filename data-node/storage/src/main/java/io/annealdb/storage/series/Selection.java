@@ -19,6 +19,9 @@ public final class Selection {
     /** Fewer names are tried again each time. */
     private static final int REMEMBERED_MIN = 256;
 
+    /** Fewer names are looked up again each time. */
+    private static final int LISTED_MIN = 32;
+
     private final SeriesSet series;
     private final PatternMatches matches;
 
@@ -82,9 +85,29 @@ public final class Selection {
             return ofAll(every.parts(), among);
         }
         if (predicate instanceof SeriesPredicate.Any any) {
-            return ofAny(any, among);
+            return isLongList(any) ? listed(any, among) : ofAny(any, among);
         }
         return series.numbers().clone();
+    }
+
+    private static boolean isLongList(SeriesPredicate.Any any) {
+        return any.parts().size() >= LISTED_MIN && Iterables.all(any.parts(), Selection::isName);
+    }
+
+    private static boolean isName(SeriesPredicate part) {
+        return part instanceof SeriesPredicate.MeasurementIs
+                || part instanceof SeriesPredicate.SeriesIs
+                || part instanceof SeriesPredicate.TagIs;
+    }
+
+    /** Looks names up once for all shards of a statement. */
+    private RoaringBitmap listed(SeriesPredicate.Any names, RoaringBitmap among) {
+        PatternMatches.Known known = matches.of(names);
+        if (!known.tried().contains(RoaringBitmap.and(among, series.numbers()))) {
+            known = known.and(series.numbers(), ofAny(names, among));
+            matches.keep(names, known);
+        }
+        return RoaringBitmap.and(known.matching(), series.numbers());
     }
 
     /**

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -27,6 +29,8 @@ import org.roaringbitmap.RoaringBitmap;
 public final class SeriesFile extends PinnedFile implements SeriesSet {
     /** Fewer series are looked for one by one. */
     private static final int TOGETHER_MIN = 16;
+
+    private static final byte[] AFTER_COMMA = {',' + 1};
 
     private final FileSource source;
     private final Footer footer;
@@ -217,6 +221,29 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
                 subsetOf(here).walk(new KeyRange(after == null ? null : after.bytes(), null));
         for (boolean more = walk.next(); more; ) {
             more = visitor.series(walk.series(), walk.number()) && walk.next();
+        }
+    }
+
+    /** The keys of a measurement stand together: they are found without their places. */
+    @Override
+    public void forEachOf(String measurement, RoaringBitmap members, Consumer<SeriesKey> each) {
+        byte[] from = SeriesKey.of(measurement, Map.of()).bytes();
+        byte[] to = Terms.named(from, AFTER_COMMA);
+        int first = keys.chunkOf(from, from.length, 0);
+        int last = keys.chunkOf(to, to.length, first);
+        int missing = members.getCardinality();
+        if (last - first < missing) {
+            BitSet chunks = new BitSet();
+            chunks.set(first, last + 1);
+            KeyWalk walk =
+                    new FileSubset(keys, members, chunks, false).walk(new KeyRange(from, to));
+            for (; missing > 0 && walk.next(); missing--) {
+                each.accept(walk.series());
+            }
+        }
+        // Also those of a name that is not valid UTF-8: its text does not lead to its bytes.
+        if (missing > 0) {
+            SeriesSet.super.forEachOf(measurement, members, each);
         }
     }
 

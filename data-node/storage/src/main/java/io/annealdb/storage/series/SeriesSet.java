@@ -2,6 +2,7 @@ package io.annealdb.storage.series;
 
 import io.annealdb.points.SeriesKey;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Some series of a database, each with its number: the newest in memory, or those of a file. */
@@ -21,6 +22,17 @@ public interface SeriesSet {
      * @param after keys up to this one may be left out; null for none
      */
     void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor);
+
+    /** The keys of some of these series that have one measurement; a key may come twice. */
+    default void forEachOf(String measurement, RoaringBitmap members, Consumer<SeriesKey> each) {
+        forEach(
+                members,
+                null,
+                (key, number) -> {
+                    each.accept(key);
+                    return true;
+                });
+    }
 
     Names measurements();
 

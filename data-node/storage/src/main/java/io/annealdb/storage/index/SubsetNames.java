@@ -1,0 +1,112 @@
+package io.annealdb.storage.index;
+
+import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.SeriesSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.roaringbitmap.RoaringBitmap;
+
+/** The measurements and tag keys of some series of a set. For one thread. */
+final class SubsetNames {
+    /** Reading the key of a series costs about as much as passing over so many names. */
+    static final int KEY_COST = 32;
+
+    /** Or as much as trying so many tags on a measurement. */
+    private static final int PAIRS_A_KEY = 8;
+
+    private final SeriesSet set;
+    private final RoaringBitmap some;
+    private final long size;
+
+    SubsetNames(SeriesSet set, RoaringBitmap some) {
+        this.set = set;
+        this.some = some;
+        this.size = RoaringBitmap.andCardinality(some, set.numbers());
+    }
+
+    /** As {@link Names#forEach}; where the series are few and the names many, out of their keys. */
+    void forEachMeasurement(Names.Visitor visitor) {
+        Names names = set.measurements();
+        if (size >= names.size() / KEY_COST) {
+            names.forEach(some, null, visitor);
+            return;
+        }
+        Set<String> found = new HashSet<>();
+        set.forEach(
+                some,
+                null,
+                (key, number) -> {
+                    String name = key.measurement();
+                    if (found.add(name)) {
+                        visitor.name(name);
+                    }
+                    return true;
+                });
+    }
+
+    /**
+     * Tries each tag on each measurement; where these pairs far outnumber the series, reads the
+     * keys.
+     *
+     * @param tagsOf a measurement's, to be added to
+     */
+    void addTagKeys(Function<String, Set<String>> tagsOf) {
+        Set<String> measurements = new LinkedHashSet<>();
+        forEachMeasurement(measurements::add);
+        if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
+            set.forEach(
+                    some,
+                    null,
+                    (key, number) -> {
+                        tagsOf.apply(key.measurement()).addAll(key.tags().keySet());
+                        return true;
+                    });
+            return;
+        }
+        Map<String, RoaringBitmap> tagged = new HashMap<>();
+        set.tags().forEach(tag -> tagged.put(tag, set.values(tag).ofAll()));
+        if (measurements.size() > 1 && tagged.size() > 2 * PAIRS_A_KEY) {
+            addFirstKeys(measurements, tagged, tagsOf);
+        }
+        for (String name : measurements) {
+            Set<String> tags = tagsOf.apply(name);
+            RoaringBitmap members = tagged.isEmpty() ? null : membersOf(name);
+            tagged.forEach(
+                    (tag, having) -> {
+                        if (!tags.contains(tag) && RoaringBitmap.intersects(having, members)) {
+                            tags.add(tag);
+                        }
+                    });
+        }
+    }
+
+    /**
+     * A tag that a measurement does not have is tried on all its series, and most measurements of
+     * Prometheus have few of all tags. But one series mostly has all tags of its measurement: after
+     * one key of each, few tags have series left that would add anything.
+     *
+     * @param tagged the series of each tag; is left with these tags and series
+     */
+    private void addFirstKeys(
+            Set<String> measurements,
+            Map<String, RoaringBitmap> tagged,
+            Function<String, Set<String>> tagsOf) {
+        tagged.replaceAll((tag, having) -> RoaringBitmap.and(having, some));
+        for (String name : measurements) {
+            RoaringBitmap members = membersOf(name);
+            for (String tag : set.key(members.first()).tags().keySet()) {
+                tagsOf.apply(name).add(tag);
+                tagged.get(tag).andNot(members);
+            }
+        }
+        tagged.values().removeIf(RoaringBitmap::isEmpty);
+    }
+
+    private RoaringBitmap membersOf(String measurement) {
+        return RoaringBitmap.and(set.measurements().of(measurement), some);
+    }
+}

@@ -1,0 +1,123 @@
+package io.annealdb.storage.index;
+
+import io.annealdb.points.Page;
+import io.annealdb.points.TagFinder;
+import io.annealdb.points.TagValue;
+import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.SeriesSet;
+import java.util.Arrays;
+import java.util.Set;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Adds the tag values of some series of a set to a page, measurement by measurement. The values of
+ * a tag are kept for all measurements together, so a measurement with a small part of them is read
+ * from its keys. For one thread.
+ */
+final class SubsetValues {
+    /** Finding the values of a tag costs as much as passing over so many. */
+    private static final int LOOKUP_COST = 16;
+
+    /** And so does reading one key after another. */
+    private static final int NEXT_KEY_COST = 2;
+
+    /** Keys are read whole for each page, whereas values end with it. */
+    private static final int WALKED_KEYS_MAX = 1 << 16;
+
+    /** For more tags a key is parsed. */
+    private static final int FOUND_TAGS_MAX = 16;
+
+    private final SeriesSet set;
+    private final RoaringBitmap some;
+    private final Set<String> wanted;
+    private final TagValue after;
+    private final Page.Builder<TagValue> page;
+
+    /** Those that are wanted and that the set has, sorted. */
+    private final String[] tags;
+
+    /**
+     * @param after the last value of the page before; null for the first page
+     */
+    SubsetValues(
+            SeriesSet set,
+            RoaringBitmap some,
+            Set<String> wanted,
+            TagValue after,
+            Page.Builder<TagValue> page) {
+        this.set = set;
+        this.some = some;
+        this.wanted = wanted;
+        this.after = after;
+        this.page = page;
+        this.tags = wanted.stream().filter(set.tags()::contains).sorted().toArray(String[]::new);
+    }
+
+    void addAll() {
+        if (tags.length == 0) {
+            return;
+        }
+        long valuesCost =
+                Arrays.stream(tags).mapToLong(tag -> LOOKUP_COST + set.values(tag).size()).sum();
+        String first = after == null ? "" : after.measurement();
+        new SubsetNames(set, some)
+                .forEachMeasurement(
+                        name -> {
+                            if (page.isLeftOut(new TagValue(name, "", ""))) {
+                                return false;
+                            }
+                            if (name.compareTo(first) >= 0) {
+                                add(name, valuesCost);
+                            }
+                            return true;
+                        });
+    }
+
+    private void add(String measurement, long valuesCost) {
+        RoaringBitmap members = set.measurements().of(measurement);
+        long all = members.getLongCardinality();
+        members.and(some);
+        if (members.getLongCardinality() * SubsetNames.KEY_COST < valuesCost
+                || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
+            addOfKeys(measurement, members);
+        } else {
+            for (String tag : tags) {
+                addOfValues(measurement, members, tag);
+            }
+        }
+    }
+
+    private void addOfKeys(String measurement, RoaringBitmap members) {
+        if (tags.length > FOUND_TAGS_MAX) {
+            set.forEachOf(measurement, members, key -> TagValue.forEachOf(key, wanted, page::add));
+            return;
+        }
+        TagFinder finder = new TagFinder(tags);
+        String[] last = new String[tags.length];
+        set.forEachOf(
+                measurement,
+                members,
+                key -> {
+                    String[] values = finder.values(key);
+                    for (int tag = 0; tag < tags.length; tag++) {
+                        if (!values[tag].isEmpty() && !values[tag].equals(last[tag])) {
+                            last[tag] = values[tag];
+                            page.add(new TagValue(measurement, tags[tag], values[tag]));
+                        }
+                    }
+                });
+    }
+
+    private void addOfValues(String measurement, RoaringBitmap members, String tag) {
+        int order = after == null ? -1 : after.compareTag(measurement, tag);
+        if (order <= 0 && !page.isLeftOut(new TagValue(measurement, tag, ""))) {
+            Names.Visitor visitor =
+                    value -> {
+                        TagValue next = new TagValue(measurement, tag, value);
+                        page.add(next);
+                        return !page.isLeftOut(next);
+                    };
+            set.values(tag).forEach(members, order == 0 ? after.value() : null, visitor);
+        }
+    }
+}

@@ -22,7 +22,7 @@ public final class DeleteCodec {
         StampCodec.write(out, delete.stamp());
         out.writeLong(delete.minTime());
         out.writeLong(delete.maxTime());
-        PredicateCodec.write(out, delete.series());
+        PredicateCodec.write(out, delete.series(), PredicateCodec.BYTES_MAX);
         return out.toBytes();
     }
 
@@ -41,7 +41,7 @@ public final class DeleteCodec {
         if (minTime > maxTime) {
             throw new MalformedException("empty delete: " + minTime + " > " + maxTime);
         }
-        SeriesPredicate series = PredicateCodec.read(in);
+        SeriesPredicate series = PredicateCodec.read(in, PredicateCodec.BYTES_MAX);
         in.end();
         return new Delete(stamp, series, minTime, maxTime);
     }

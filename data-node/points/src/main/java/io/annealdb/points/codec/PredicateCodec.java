@@ -13,8 +13,11 @@ public final class PredicateCodec {
     /** Deepest nesting. */
     public static final int DEPTH_MAX = 256;
 
-    /** Most bytes of an encoded predicate. */
+    /** Most bytes of a predicate that is stored, or that every release takes in a query. */
     public static final int BYTES_MAX = 1 << 20;
+
+    /** Most bytes of one in a query. */
+    public static final int QUERY_BYTES_MAX = 16 << 20;
 
     private static final int VERSION = 1;
 
@@ -32,11 +35,11 @@ public final class PredicateCodec {
 
     /**
      * @throws IllegalArgumentException if the predicate is nested deeper than {@link #DEPTH_MAX},
-     *     longer than {@link #BYTES_MAX}
+     *     or longer than {@link #QUERY_BYTES_MAX}
      */
     public static byte[] encode(SeriesPredicate predicate) {
         ByteWriter out = new ByteWriter(64);
-        write(out, predicate);
+        write(out, predicate, QUERY_BYTES_MAX);
         return out.toBytes();
     }
 
@@ -45,27 +48,27 @@ public final class PredicateCodec {
      */
     public static SeriesPredicate decode(byte[] bytes, int from, int to) {
         ByteReader in = new ByteReader(bytes, from, to);
-        SeriesPredicate predicate = read(in);
+        SeriesPredicate predicate = read(in, QUERY_BYTES_MAX);
         in.end();
         return predicate;
     }
 
-    static void write(ByteWriter out, SeriesPredicate predicate) {
+    static void write(ByteWriter out, SeriesPredicate predicate, int bytesMax) {
         int from = out.size();
         out.writeByte(VERSION);
         writeNode(out, predicate, 1);
-        if (out.size() - from > BYTES_MAX) {
+        if (out.size() - from > bytesMax) {
             throw new IllegalArgumentException(
                     "a condition on series of "
                             + (out.size() - from)
                             + " bytes, at most "
-                            + BYTES_MAX
-                            + " are taken");
+                            + bytesMax
+                            + " are taken: split it into several statements");
         }
     }
 
-    static SeriesPredicate read(ByteReader in) {
-        if (in.remaining() > BYTES_MAX) {
+    static SeriesPredicate read(ByteReader in, int bytesMax) {
+        if (in.remaining() > bytesMax) {
             throw new MalformedException("a predicate of " + in.remaining() + " bytes");
         }
         int version = in.readByte();

@@ -10,6 +10,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.regex.TextPattern;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -117,6 +118,19 @@ class DeleteCodecTest {
         hostile[0] = 1;
         assertThatThrownBy(() -> PredicateCodec.decode(hostile, 0, hostile.length))
                 .isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void aQueryMayHaveALongerPredicateThanWhatIsStored() {
+        SeriesPredicate value = new SeriesPredicate.TagIs("t", "x".repeat(60_000));
+        SeriesPredicate twenty = new SeriesPredicate.Any(Collections.nCopies(20, value));
+        byte[] bytes = PredicateCodec.encode(twenty);
+        assertThat(PredicateCodec.decode(bytes, 0, bytes.length)).isEqualTo(twenty);
+        assertThatThrownBy(() -> DeleteCodec.encode(new Delete(RandomRows.stamp(1), twenty, 0, 1)))
+                .hasMessageContaining("at most 1048576");
+        SeriesPredicate tooMany = new SeriesPredicate.Any(Collections.nCopies(300, value));
+        assertThatThrownBy(() -> PredicateCodec.encode(tooMany))
+                .hasMessageContaining("at most 16777216");
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.concurrent.CancellationException;
  */
 final class ServedCaller {
     /** Of a question; an answer may be longer. */
-    private static final int QUESTION_BYTES_MAX = 1 << 20;
+    static final int QUESTION_BYTES_MAX = 1 << 20;
 
     /** After the key: the caller takes signs of life. Callers of earlier releases send it alone. */
     static final byte TAKES_SIGNS = 1;

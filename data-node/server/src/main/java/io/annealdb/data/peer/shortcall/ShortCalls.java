@@ -28,6 +28,10 @@ public final class ShortCalls implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ShortCalls.class);
     private static final int CONNECTIONS_MAX = 16;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
+
+    /** With room for the envelope: a node closes the connection at a longer frame. */
+    private static final int QUESTION_BYTES_MAX = ServedCaller.QUESTION_BYTES_MAX - (64 << 10);
+
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
     /** After so long without an answer or a sign of life the node is asked whether it lives. */
@@ -167,10 +171,11 @@ public final class ShortCalls implements Closeable {
     /**
      * Sends a call, and does not wait for the answer.
      *
-     * @return empty if no connection is at hand: the call has to be made over gRPC
+     * @return empty if no connection is at hand, or the question is too long: the call has to be
+     *     made over gRPC
      */
     public Optional<Sent> send(byte[] question) {
-        Frames frames = take();
+        Frames frames = question.length > QUESTION_BYTES_MAX ? null : take();
         if (frames == null) {
             return Optional.empty();
         }

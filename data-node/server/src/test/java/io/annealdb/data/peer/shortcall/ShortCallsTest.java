@@ -133,6 +133,15 @@ class ShortCallsTest {
     }
 
     @Test
+    void oneThatIsTooLongIsLeftToGrpcAndCostsNoConnection() throws IOException {
+        assertThat(asked("first")).isEqualTo("first!");
+        assertThat(calls.send(new byte[ServedCaller.QUESTION_BYTES_MAX])).isEmpty();
+        try (ShortCalls.Sent next = calls.send("next".getBytes(UTF_8)).orElseThrow()) {
+            assertThat(next.answer()).asString(UTF_8).isEqualTo("next!");
+        }
+    }
+
+    @Test
     void anAnswerThatNobodyTookIsNoneOfTheNextCall() throws IOException {
         sent("left").close();
         assertThat(asked("next")).isEqualTo("next!");

@@ -1,8 +1,10 @@
 package io.annealdb.points;
 
 import io.annealdb.points.regex.TextPattern;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Which series a read or a delete speaks of, by names alone: it means the same on every node, also
@@ -17,6 +19,24 @@ public sealed interface SeriesPredicate {
             return all.parts().get(0).onlyMeasurement();
         }
         return this instanceof MeasurementIs only ? Optional.of(only.name()) : Optional.empty();
+    }
+
+    /** The measurements of all series that match, where the predicate begins by naming them. */
+    default Optional<Set<String>> onlyMeasurements() {
+        if (this instanceof All all && !all.parts().isEmpty()) {
+            return all.parts().get(0).onlyMeasurements();
+        }
+        if (!(this instanceof Any any)) {
+            return onlyMeasurement().map(Set::of);
+        }
+        Set<String> names = new HashSet<>();
+        for (SeriesPredicate part : any.parts()) {
+            if (!(part instanceof MeasurementIs one)) {
+                return Optional.empty();
+            }
+            names.add(one.name());
+        }
+        return Optional.of(names);
     }
 
     /** Every series. */

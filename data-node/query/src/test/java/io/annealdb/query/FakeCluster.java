@@ -158,6 +158,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::scans).sum();
     }
 
+    int rowsScanned() {
+        return shards().mapToInt(FakeShard::rowsScanned).sum();
+    }
+
     private java.util.stream.Stream<FakeShard> shards() {
         return databases.values().stream()
                 .flatMap(policies -> policies.values().stream())

@@ -48,6 +48,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int opened;
     private int closed;
     private int scans;
+    private int rowsScanned;
     private int openScans;
     private int totals;
 
@@ -79,6 +80,10 @@ final class FakeShard implements ShardSource, ShardContent {
 
     int openScans() {
         return openScans;
+    }
+
+    int rowsScanned() {
+        return rowsScanned;
     }
 
     int scans() {
@@ -133,8 +138,15 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     public Iterator<SeriesColumns> scan(Scan scan) {
         scans++;
-        PredicateCodec.encode(scan.series()); // as if it were another node's
+        checkSize(scan.series());
         return new CountedScan(runs(scan).iterator());
+    }
+
+    /** As a node of the first release would. */
+    private static void checkSize(SeriesPredicate predicate) {
+        if (PredicateCodec.encode(predicate).length > PredicateCodec.BYTES_MAX) {
+            throw new IllegalArgumentException("the predicate is too long");
+        }
     }
 
     private final class CountedScan implements OpenScan {
@@ -191,6 +203,7 @@ final class FakeShard implements ShardSource, ShardContent {
                         && scan.ranges().stream()
                                 .allMatch(range -> keepsTo(range, row.getValue()))) {
                     run.add(row);
+                    rowsScanned++;
                     left--;
                 }
                 if (run.size() == runLength) {
@@ -215,6 +228,7 @@ final class FakeShard implements ShardSource, ShardContent {
 
     @Override
     public SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate where) {
+        checkSize(where);
         SortedMap<String, SortedSet<String>> keys = new TreeMap<>();
         series(where)
                 .forEach(

@@ -102,6 +102,77 @@ class ManyShardGroupsTest {
                 .contains("a12");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM /.*/",
+                "SELECT count(f) FROM /.*/ GROUP BY * SLIMIT 1 SOFFSET 1"
+            })
+    void namesThatFitNoMessageAreAskedForInParts(String statement) {
+        String padding = "x".repeat(60_000);
+        FakeCluster longNames = new FakeCluster(10, 2, 50).create("db");
+        FakeCluster shortNames = new FakeCluster(10, 2, 50).create("db");
+        for (int row = 0; row < 18 * 2; row++) {
+            String line = (100 + row % 18) + ",h=h" + row / 18 + " f=" + row + " " + row / 18 * 10;
+            longNames.write("db", padding + line);
+            shortNames.write("db", line);
+        }
+        assertThat(Answer.of(longNames.elsewhere(), statement).replace(padding, ""))
+                .isEqualTo(Answer.of(shortNames, statement))
+                .contains("117");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT sum(f) FROM (SELECT last(f) AS f FROM %s GROUP BY h)",
+                "SELECT f, h FROM (SELECT f, g FROM %s GROUP BY h) LIMIT 2",
+                "SELECT g FROM (SELECT f, g FROM %s)",
+                "SELECT difference(f) FROM (SELECT f FROM %s GROUP BY * SLIMIT 2) GROUP BY h",
+                "SELECT count(g) FROM (SELECT g FROM (SELECT * FROM %s LIMIT 3)) GROUP BY h",
+                "SELECT first(t) FROM (SELECT t FROM %s)"
+            })
+    void aSubqueryOfManyMeasurementsReadsEachOnceAndGivesWhatEachWould(String statement) {
+        FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
+        for (int row = 0; row < 20 * 6; row++) {
+            String text = row % 2 == 0 ? "t=1" : "t=\"one\"";
+            String fields = " f=" + row + ",g=1," + text + " " + row * 2;
+            cluster.write("db", "m" + (10 + row % 20) + ",h=h" + row % 3 + fields);
+        }
+        String together = Answer.of(cluster, statement.formatted("/.*/"));
+        assertThat(cluster.rowsScanned()).isBetween(20, 20 * 6);
+        for (int measurement = 10; measurement < 30; measurement++) {
+            String alone = Answer.of(cluster, statement.formatted("m" + measurement));
+            assertThat(together).contains(alone);
+            assertThat(alone).contains("m" + measurement);
+        }
+    }
+
+    @Test
+    void aSubqueryOfManyMeasurementsIsOneScanOfEachShard() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 20 * 3; row++) {
+            cluster.write("db", "m" + row % 20 + " f=1 " + row * 5);
+        }
+        assertThat(scans(cluster, "SELECT sum(f) FROM (SELECT f FROM /.*/)")).isEqualTo(3);
+    }
+
+    @Test
+    void aGroupOfManySeriesReadsNoneOfOtherGroups() {
+        FakeCluster cluster = new FakeCluster(1_000, 1, 50).create("db");
+        for (int row = 0; row < 10 * 20 * 2; row++) {
+            String host = row % 10 == 0 ? "" : ",h=h" + row % 10;
+            cluster.write("db", "m,d=d" + row / 10 % 20 + host + " f=1,g=2 " + row);
+        }
+        assertThat(
+                        Answer.of(cluster, "SELECT difference(f), difference(g) FROM m GROUP BY h")
+                                .lines())
+                .hasSizeGreaterThanOrEqualTo(10);
+        assertThat(cluster.rowsScanned())
+                .as("for each column: nine groups their own rows, the one without the tag all")
+                .isEqualTo(2 * (9 * 40 + 400));
+    }
+
     @Test
     void groupsOnOtherNodesShareTheirScans() {
         FakeCluster cluster = new FakeCluster(1_000, 1, 500).create("db");

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Bytes;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
@@ -25,9 +26,6 @@ import java.util.function.Predicate;
 public final class GroupKey implements Comparable<GroupKey> {
     /** The order in which SLIMIT picks: by the tags that are there, without those that are not. */
     public static final Comparator<GroupKey> PICKING = GroupKey::comparePicking;
-
-    private static final Comparator<GroupKey> BY_TAGS_PRESENT =
-            Comparator.comparing(GroupKey::measurement).thenComparing(GroupKey::tagsPresent);
 
     private static final byte[] END = {0, 0};
 
@@ -202,19 +200,23 @@ public final class GroupKey implements Comparable<GroupKey> {
     }
 
     private static int comparePicking(GroupKey one, GroupKey other) {
-        return one.hasAllTags() && other.hasAllTags()
+        return !one.sharesMeasurement(other) || one.hasTagsOf(other)
                 ? one.compareTo(other)
-                : BY_TAGS_PRESENT.compare(one, other);
+                : Arrays.compareUnsigned(one.tagsPresent(), other.tagsPresent());
     }
 
-    private boolean hasAllTags() {
+    /** Whether another key of its measurement has values for the same tags. */
+    private boolean hasTagsOf(GroupKey other) {
         int from = end(0) + END.length;
-        for (int tag = 0; tag < tags.size(); tag++) {
+        int otherFrom = from;
+        while (from < bytes.length) {
             int end = end(from);
-            if (end == from) {
+            int otherEnd = other.end(otherFrom);
+            if ((end == from) != (otherEnd == otherFrom)) {
                 return false;
             }
             from = end + END.length;
+            otherFrom = otherEnd + END.length;
         }
         return true;
     }
@@ -225,18 +227,20 @@ public final class GroupKey implements Comparable<GroupKey> {
         return end <= other.bytes.length && Arrays.equals(bytes, 0, end, other.bytes, 0, end);
     }
 
-    private String tagsPresent() {
-        List<String> keys = new ArrayList<>();
-        List<String> present = new ArrayList<>();
-        tagMap().forEach(
-                        (tag, value) -> {
-                            if (!value.isEmpty()) {
-                                keys.add(tag);
-                                present.add(value);
-                            }
-                        });
-        keys.addAll(present);
-        return String.join("\0", keys);
+    /** The names of the tags that have a value, then these values, each ended as a part is. */
+    private byte[] tagsPresent() {
+        ByteWriter names = new ByteWriter(bytes.length);
+        ByteWriter values = new ByteWriter(bytes.length);
+        int from = end(0) + END.length;
+        for (String tag : tags) {
+            int next = end(from) + END.length;
+            if (next > from + END.length) {
+                append(tag.getBytes(StandardCharsets.UTF_8), names);
+                values.writeBytes(bytes, from, next);
+            }
+            from = next;
+        }
+        return Bytes.concat(names.toBytes(), values.toBytes());
     }
 
     @Override

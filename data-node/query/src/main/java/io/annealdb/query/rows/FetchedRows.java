@@ -1,6 +1,5 @@
 package io.annealdb.query.rows;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -10,27 +9,21 @@ import io.annealdb.query.SeriesSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A shard whose rows for a scan are in memory. It serves that scan, and the same of some of its
  * series; any other goes to the shard.
  */
 final class FetchedRows implements SeriesSource {
-    /** So few are looked through for each series that is asked for. */
-    private static final int FEW_RUNS = 4;
-
     private final SeriesSource shard;
     private final ShardContent.Scan fetched;
-    private final List<SeriesColumns> runs;
-    private Map<SeriesKey, List<SeriesColumns>> bySeries; // null until it is needed
+    private final HeldRuns runs;
 
     FetchedRows(SeriesSource shard, ShardContent.Scan fetched, List<SeriesColumns> runs) {
         this.shard = shard;
         this.fetched = fetched;
-        this.runs = runs;
+        this.runs = new HeldRuns(runs);
     }
 
     SeriesSource shard() {
@@ -38,7 +31,7 @@ final class FetchedRows implements SeriesSource {
     }
 
     boolean isEmpty() {
-        return runs.isEmpty();
+        return runs.all().isEmpty();
     }
 
     /** Only those that have rows in the scan. */
@@ -75,17 +68,6 @@ final class FetchedRows implements SeriesSource {
     }
 
     private List<SeriesColumns> runs(SeriesPredicate predicate) {
-        if (runs.isEmpty() || predicate.equals(fetched.series())) {
-            return runs;
-        }
-        if (predicate instanceof SeriesPredicate.SeriesIs one) {
-            if (bySeries == null && runs.size() > FEW_RUNS) {
-                bySeries = runs.stream().collect(Collectors.groupingBy(SeriesColumns::series));
-            }
-            if (bySeries != null) {
-                return bySeries.getOrDefault(one.key(), List.of());
-            }
-        }
-        return Each.filter(runs, run -> predicate.matches(run.series()));
+        return isEmpty() || predicate.equals(fetched.series()) ? runs.all() : runs.of(predicate);
     }
 }

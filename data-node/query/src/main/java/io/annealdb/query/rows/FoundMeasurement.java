@@ -4,16 +4,19 @@ import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
+import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,12 @@ public record FoundMeasurement(
         Set<String> hiddenFields,
         Set<String> subqueryTags,
         OpenShards shards) {
+    /**
+     * Of the names in one question. Nodes of earlier releases take no longer predicate than twice
+     * that, and the condition needs room too.
+     */
+    static final int NAMES_BYTES_MAX = PredicateCodec.BYTES_MAX / 2;
+
     public FoundMeasurement {
         sources = List.copyOf(sources);
         fields = Map.copyOf(fields);
@@ -85,13 +94,12 @@ public record FoundMeasurement(
     }
 
     /**
-     * Whether its rows can be read together with those of others in the same shards.
+     * Whether its rows can be read together with those of others in the same sources.
      *
      * @param theirs the fields of the others
      */
     boolean goesWith(Map<String, FieldType> theirs) {
-        return !subquery()
-                && mixedFields.isEmpty()
+        return mixedFields.isEmpty()
                 && fields.entrySet().stream()
                         .allMatch(
                                 field ->
@@ -99,9 +107,10 @@ public record FoundMeasurement(
                                                 == field.getValue());
     }
 
-    /** The same shards, with other fields. */
+    /** The same sources, with other fields. */
     FoundMeasurement withFields(Map<String, FieldType> others) {
-        return new FoundMeasurement(name, sources, others, mixedFields, Set.of(), null, shards);
+        return new FoundMeasurement(
+                name, sources, others, mixedFields, Set.of(), subqueryTags, shards);
     }
 
     /** The same, read from other sources. */
@@ -142,21 +151,44 @@ public record FoundMeasurement(
     /** The tags of all their series; of subqueries those that these group by themselves. */
     public static SortedSet<String> tags(List<FoundMeasurement> all, OpenShards open) {
         SortedSet<String> tags = new TreeSet<>();
-        Map<List<SeriesSource>, List<SeriesPredicate>> stored = new LinkedHashMap<>();
+        Map<List<SeriesSource>, List<FoundMeasurement>> stored = new LinkedHashMap<>();
         for (FoundMeasurement each : all) {
             if (each.subquery()) {
                 tags.addAll(each.subqueryTags);
             } else {
-                stored.computeIfAbsent(each.sources, shards -> new ArrayList<>())
-                        .add(new SeriesPredicate.MeasurementIs(each.name));
+                stored.computeIfAbsent(each.sources, shards -> new ArrayList<>()).add(each);
             }
         }
         stored.forEach(
-                (shards, series) ->
+                (sources, measurements) -> {
+                    List<ShardSource> shards = Each.map(sources, ShardSource.class::cast);
+                    for (SeriesPredicate series : named(measurements)) {
                         open.askMerged(
-                                shards.stream().map(ShardSource.class::cast).toList(),
-                                new Question.TagKeys(new SeriesPredicate.Any(series)),
-                                keys -> keys.values().forEach(tags::addAll)));
+                                shards,
+                                new Question.TagKeys(series),
+                                keys -> keys.values().forEach(tags::addAll));
+                    }
+                });
         return tags;
+    }
+
+    /** Their series, in as few predicates as can be sent. */
+    private static List<SeriesPredicate> named(List<FoundMeasurement> measurements) {
+        List<SeriesPredicate> predicates = new ArrayList<>();
+        for (Iterator<FoundMeasurement> left = measurements.iterator(); left.hasNext(); ) {
+            List<SeriesPredicate> names = new ArrayList<>();
+            for (long bytes = 0; bytes < NAMES_BYTES_MAX && left.hasNext(); ) {
+                FoundMeasurement next = left.next();
+                names.add(new SeriesPredicate.MeasurementIs(next.name));
+                bytes += next.nameBytes();
+            }
+            predicates.add(new SeriesPredicate.Any(names));
+        }
+        return predicates;
+    }
+
+    /** What its name takes in a predicate, at most. */
+    int nameBytes() {
+        return name.getBytes(StandardCharsets.UTF_8).length + Integer.BYTES;
     }
 }

@@ -13,6 +13,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
+import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.exec.ScanFilter;
@@ -90,8 +91,8 @@ public final class MeasurementRead {
     }
 
     /**
-     * The same rows in fewer reads: measurements in the same shards are read by one scan of each. A
-     * measurement that FROM names twice is read twice.
+     * The same rows in fewer reads: measurements in the same shards, or the same subquery, are read
+     * by one scan of each. A measurement that FROM names twice is read twice.
      *
      * @param reads of one statement, all to give the same columns
      */
@@ -105,11 +106,14 @@ public final class MeasurementRead {
             Set<String> names = new HashSet<>(first.names);
             Map<String, FieldType> fields = new HashMap<>(first.found.fields());
             boolean shared = first.found.goesWith(fields);
+            long bytes = first.found.nameBytes();
             while (shared
                     && next < reads.size()
+                    && bytes < FoundMeasurement.NAMES_BYTES_MAX
                     && reads.get(next).found.goesWith(fields)
                     && reads.get(next).sources().equals(first.sources())
                     && names.add(reads.get(next).measurement())) {
+                bytes += reads.get(next).found.nameBytes();
                 fields.putAll(reads.get(next++).found.fields());
             }
             out.add(names.size() == 1 ? first : first.with(names, fields));
@@ -120,6 +124,7 @@ public final class MeasurementRead {
     private MeasurementRead with(Set<String> measurements, Map<String, FieldType> fields) {
         MeasurementRead all = new MeasurementRead(this, found.withFields(fields), measurements);
         all.want(wanted);
+        all.everyRow = everyRow;
         return all;
     }
 
@@ -205,9 +210,18 @@ public final class MeasurementRead {
         return series(names);
     }
 
-    /** The same of one of its measurements. */
-    SeriesPredicate series(String measurement) {
-        return series(Set.of(measurement));
+    /** The same of a group, and perhaps of others that have tags where it has none. */
+    SeriesPredicate series(GroupKey group) {
+        List<SeriesPredicate> parts = new ArrayList<>();
+        parts.add(series(Set.of(group.measurement())));
+        group.tagMap()
+                .forEach(
+                        (tag, value) -> {
+                            if (!value.isEmpty()) {
+                                parts.add(new SeriesPredicate.TagIs(tag, value));
+                            }
+                        });
+        return parts.size() == 1 ? parts.get(0) : new SeriesPredicate.All(parts);
     }
 
     private SeriesPredicate series(Set<String> measurements) {

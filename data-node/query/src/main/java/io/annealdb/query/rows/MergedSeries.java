@@ -118,7 +118,7 @@ public final class MergedSeries implements OrderedRows {
         MeasurementRead read = some.get(0).read();
         List<SeriesSource> many =
                 Each.map(Each.filter(some, part -> !part.isFew()), SeriesGroups.Part::source);
-        ShardContent.Scan scan = scanOf(read, read.series(some.get(0).group().measurement()));
+        ShardContent.Scan scan = scanOf(read, read.series(some.get(0).group()));
         try (SourceScans scans = read.scans(many, scan, context)) {
             for (SeriesGroups.Part part : some) {
                 if (part.isFew()) {

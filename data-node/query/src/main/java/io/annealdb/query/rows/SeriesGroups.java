@@ -283,10 +283,15 @@ public final class SeriesGroups {
     /** The series of these groups by their keys, else by their tags; empty if both are too many. */
     private Optional<SeriesPredicate> named() {
         Set<SeriesKey> named = new HashSet<>();
+        long keyBytes = 0;
         for (List<Part> parts : groups.values()) {
             for (Part part : parts) {
-                named.addAll(part.named());
-                if (!part.isFew() || named.size() > SLICE_NAMED_MAX) {
+                for (SeriesKey series : part.named()) {
+                    keyBytes += named.add(series) ? series.bytes().length : 0;
+                }
+                if (!part.isFew()
+                        || named.size() > SLICE_NAMED_MAX
+                        || keyBytes > SlicePicker.TEXT_BYTES_MAX) {
                     return picked;
                 }
             }

@@ -5,6 +5,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
@@ -31,10 +32,11 @@ final class SlicePicker {
     /** Groups up to the end of the slice, of all measurements: some MB of heap. */
     private static final int HELD_MAX = 8_192;
 
-    /** Of the predicate that names the groups, which each shard evaluates. */
+    /** For the tags of groups of several series, which each shard evaluates. */
     private static final int TERMS_MAX = 2_048;
 
-    private static final int TEXT_BYTES_MAX = 64 << 10;
+    /** Of the predicate that names the groups, which each node is sent. */
+    static final int TEXT_BYTES_MAX = PredicateCodec.BYTES_MAX / 8 * 3;
 
     private static final Comparator<GroupKey> ORDER =
             GroupKey.PICKING.thenComparing(Comparator.naturalOrder());
@@ -67,7 +69,6 @@ final class SlicePicker {
         long measurements = Math.max(1, Each.sum(reads, read -> read.measurements().size()));
         if (end == start
                 || end > HELD_MAX / measurements
-                || end - start > TERMS_MAX / measurements
                 || !Iterables.all(reads, SlicePicker::isOfManyShards)) {
             return Optional.empty();
         }
@@ -110,6 +111,7 @@ final class SlicePicker {
     }
 
     private Optional<SeriesPredicate> named() {
+        List<SeriesPredicate> keys = new ArrayList<>();
         List<SeriesPredicate> picked = new ArrayList<>();
         long terms = 0;
         long bytes = 0;
@@ -117,8 +119,7 @@ final class SlicePicker {
             for (GroupKey group : Iterables.skip(groups.keySet(), (int) start)) {
                 Optional<SeriesKey> only = groups.get(group);
                 if (only.isPresent()) {
-                    picked.add(new SeriesPredicate.SeriesIs(only.get()));
-                    terms++;
+                    keys.add(new SeriesPredicate.SeriesIs(only.get()));
                     bytes += only.get().bytes().length;
                 } else {
                     SeriesPredicate.All members = membersOf(group);
@@ -133,6 +134,8 @@ final class SlicePicker {
                 }
             }
         }
+        // In a list of their own, which a node looks up once for all its shards.
+        picked.add(new SeriesPredicate.Any(keys));
         return Optional.of(new SeriesPredicate.Any(picked));
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryResult;
@@ -11,8 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 
@@ -29,10 +32,6 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
         Part {
             reads = List.copyOf(reads);
         }
-
-        boolean has(String measurement) {
-            return reads.stream().anyMatch(read -> read.measurement().equals(measurement));
-        }
     }
 
     SelectPlan {
@@ -45,14 +44,27 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
         return parts.get(0).bound();
     }
 
-    /** The types of the columns that the answer has for a measurement. */
-    List<FieldType> outputTypes(String measurement) {
-        return parts.stream()
-                .filter(part -> part.has(measurement))
-                .findFirst()
-                .orElse(parts.get(0))
-                .bound()
-                .outputTypes();
+    /** By measurement, in their order: the types of the columns that the answer has. */
+    Map<String, List<FieldType>> outputTypes() {
+        Map<String, List<FieldType>> types = new LinkedHashMap<>();
+        for (Part part : parts) {
+            List<FieldType> own = part.bound().outputTypes();
+            part.reads().forEach(read -> types.putIfAbsent(read.measurement(), own));
+        }
+        return types;
+    }
+
+    /** The same of some of its measurements, at least one: none depends on another. */
+    SelectPlan of(Set<String> measurements) {
+        List<Part> left = new ArrayList<>();
+        for (Part part : parts) {
+            List<MeasurementRead> reads =
+                    Each.filter(part.reads(), read -> measurements.contains(read.measurement()));
+            if (!reads.isEmpty()) {
+                left.add(new Part(part.bound(), reads));
+            }
+        }
+        return new SelectPlan(left, subqueries, shards);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -11,8 +12,9 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.SubqueryColumns;
 import io.annealdb.query.rows.FoundMeasurement;
-import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.HeldRuns;
 import io.annealdb.query.rows.PickedRuns;
+import io.annealdb.query.rows.SeriesMatcher;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The answer to a subquery as series: its columns are their fields, the tags it is grouped by their
@@ -29,12 +32,14 @@ import java.util.TreeMap;
  */
 final class SubquerySource implements SeriesSource {
     private final SelectPlan plan;
+    private final Map<String, List<FieldType>> outputTypes;
     private final QueryContext context;
     private List<String> around = List.of();
-    private List<SeriesColumns> kept;
+    private HeldRuns kept;
 
     SubquerySource(SelectPlan plan, QueryContext context) {
         this.plan = plan;
+        this.outputTypes = plan.outputTypes();
         this.context = context;
     }
 
@@ -52,19 +57,14 @@ final class SubquerySource implements SeriesSource {
 
     /** What the statement around it finds in it. */
     List<FoundMeasurement> found() {
-        return plan.parts().stream()
-                .flatMap(part -> part.reads().stream())
-                .map(MeasurementRead::measurement)
-                .distinct()
-                .map(this::found)
-                .toList();
+        return Each.map(outputTypes.keySet(), this::found);
     }
 
     private FoundMeasurement found(String name) {
         return new FoundMeasurement(
                 name,
                 List.of(this),
-                types(plan.outputTypes(name)),
+                types(outputTypes.get(name)),
                 Set.of(),
                 Set.of(),
                 ownTags(),
@@ -127,19 +127,16 @@ final class SubquerySource implements SeriesSource {
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate) {
         if (kept == null) {
-            kept = new ArrayList<>();
-            computed()
+            List<SeriesColumns> all = new ArrayList<>();
+            computed(plan)
                     .forEachRemaining(
                             run -> {
-                                kept.add(run);
+                                all.add(run);
                                 context.hold(run.heapBytes());
                             });
+            kept = new HeldRuns(all);
         }
-        return kept.stream()
-                .map(SeriesColumns::series)
-                .distinct()
-                .filter(predicate::matches)
-                .toList();
+        return kept.of(predicate).stream().map(SeriesColumns::series).distinct().toList();
     }
 
     /** The range is not looked at: it went into the subquery's own when that was compiled. */
@@ -147,10 +144,14 @@ final class SubquerySource implements SeriesSource {
     public Iterator<SeriesColumns> scan(ShardContent.Scan scan) {
         List<String> fields = scan.fields();
         int[] places = fields.stream().mapToInt(plan.bound().namesAround()::indexOf).toArray();
-        Iterator<SeriesColumns> runs = kept == null ? computed() : kept.iterator();
+        if (kept != null) {
+            return new PickedRuns(
+                    kept.of(scan.series()).iterator(), run -> columns(run, fields, places));
+        }
+        Predicate<SeriesKey> wanted = SeriesMatcher.of(scan.series());
         return new PickedRuns(
-                runs,
-                run -> scan.series().matches(run.series()) ? columns(run, fields, places) : null);
+                computed(scan.series().onlyMeasurements().map(plan::of).orElse(plan)),
+                run -> wanted.test(run.series()) ? columns(run, fields, places) : null);
     }
 
     private static SeriesColumns columns(SeriesColumns run, List<String> fields, int[] places) {
@@ -170,7 +171,7 @@ final class SubquerySource implements SeriesSource {
         return new Column(FieldType.STRING, new long[rows], null, texts);
     }
 
-    private Iterator<SeriesColumns> computed() {
-        return new AnswerColumns(plan.runWithin(around, context), plan::outputTypes);
+    private Iterator<SeriesColumns> computed(SelectPlan some) {
+        return new AnswerColumns(some.runWithin(around, context), outputTypes::get);
     }
 }

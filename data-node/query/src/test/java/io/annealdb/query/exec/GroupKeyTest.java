@@ -77,6 +77,34 @@ class GroupKeyTest {
         }
     }
 
+    @Test
+    void slimitPicksByTheNamesOfTheTagsPresentAndThenByTheirValues() {
+        List<String> tags = List.of("a", "ab", "b");
+        List<String> words = List.of("", "", "a", "ab", "b", "c", "é");
+        Random random = new Random(5);
+        List<GroupKey> keys = new ArrayList<>();
+        for (int i = 0; i < 120; i++) {
+            List<String> values = random.ints(3, 0, words.size()).mapToObj(words::get).toList();
+            keys.add(GroupKey.of(i % 2 == 0 ? "m" : "m2", tags, values));
+        }
+        for (GroupKey one : keys) {
+            for (GroupKey other : keys) {
+                assertThat(Integer.signum(GroupKey.PICKING.compare(one, other)))
+                        .as("%s and %s", one, other)
+                        .isEqualTo(Integer.signum(pickingText(one).compareTo(pickingText(other))));
+            }
+        }
+    }
+
+    private static String pickingText(GroupKey key) {
+        Map<String, String> present = new TreeMap<>(key.tagMap());
+        present.values().removeIf(String::isEmpty);
+        List<String> parts = new ArrayList<>(List.of(key.measurement()));
+        parts.addAll(present.keySet());
+        parts.addAll(present.values());
+        return String.join("\0", parts);
+    }
+
     private static String word(Random random) {
         StringBuilder word = new StringBuilder();
         for (int left = random.nextInt(4); left > 0; left--) {

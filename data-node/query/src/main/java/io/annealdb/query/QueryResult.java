@@ -11,9 +11,9 @@ import java.util.Optional;
  */
 public interface QueryResult extends Iterator<ResultSeries>, AutoCloseable {
     /**
-     * All series of the answer, many at a time, where they have few rows each, stored ones or
-     * results of aggregates; empty if they must be asked for one by one. To be called before that,
-     * if at all.
+     * The first series of the answer, mostly all, many at a time, where they have few rows each,
+     * stored ones or results of aggregates; empty if all must be asked for one by one. To be called
+     * before that, if at all. Series that follow the last block are asked for one by one.
      */
     default Optional<Iterator<SeriesBlock>> blocks() {
         return Optional.empty();

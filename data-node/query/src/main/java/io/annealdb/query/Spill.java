@@ -44,6 +44,11 @@ public final class Spill implements Closeable {
         return bytesInMemory;
     }
 
+    /** Whether anything can be written down. */
+    public boolean hasDisk() {
+        return folder.path() != null;
+    }
+
     /**
      * Whether who holds a part of what the statement holds is to write it down.
      *

@@ -57,6 +57,7 @@ final class Answer {
             if (blocks.isPresent()) {
                 StringBuilder out = new StringBuilder();
                 blocks.get().forEachRemaining(block -> append(block, out));
+                result.forEachRemaining(series -> append(series, out));
                 assertThat(out.toString()).as(statement).isEqualTo(oneByOne);
             }
         }

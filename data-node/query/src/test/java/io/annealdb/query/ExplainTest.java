@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,17 @@ class ExplainTest {
     void eachExpressionHasItsCost(String select, String plan) {
         assertThat(Answer.of(cluster, "EXPLAIN " + select))
                 .isEqualTo("null | QUERY PLAN | " + plan + FILES);
+    }
+
+    @Test
+    void aShardIsAskedOnceForAllMeasurements() {
+        for (int measurement = 0; measurement < 50; measurement++) {
+            cluster.write("db", "m" + measurement + " v=1 1000", "m" + measurement + " v=1 5000");
+        }
+        assertThat(Answer.of(cluster, "EXPLAIN SELECT v FROM /m/"))
+                .contains("NUMBER OF SHARDS: 2 | NUMBER OF SERIES: 100 | CACHED VALUES: 100");
+        // Two shards, each for fields and for the cost; Answer runs a statement twice.
+        assertThat(cluster.questions()).isEqualTo(2 * 2 * 2);
     }
 
     @ParameterizedTest

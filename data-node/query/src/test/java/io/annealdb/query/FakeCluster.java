@@ -154,6 +154,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::totals).sum();
     }
 
+    int questions() {
+        return shards().mapToInt(FakeShard::questions).sum();
+    }
+
     int scans() {
         return shards().mapToInt(FakeShard::scans).sum();
     }

@@ -51,6 +51,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int rowsScanned;
     private int openScans;
     private int totals;
+    private int questions;
 
     FakeShard(long id, TimeRange times, int runLength) {
         this.times = times;
@@ -71,6 +72,10 @@ final class FakeShard implements ShardSource, ShardContent {
 
     boolean isClosed() {
         return opened == closed;
+    }
+
+    int questions() {
+        return questions;
     }
 
     /** How often it has aggregated its rows itself. */
@@ -268,6 +273,7 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     @SuppressWarnings("unchecked") // totals for totals
     public <A> A ask(Question<A> question) {
+        questions++;
         if (!(question instanceof Question.Totals asked)) {
             return question.answer(this, Question.Means.ALONE);
         }

@@ -25,7 +25,7 @@ public final class HeldBytes {
     }
 
     /** What was notified. */
-    long notified() {
+    public long notified() {
         return notified;
     }
 

@@ -18,12 +18,12 @@ import java.util.Optional;
 final class FetchedRows implements SeriesSource {
     private final SeriesSource shard;
     private final ShardContent.Scan fetched;
-    private final HeldRuns runs;
+    private final HeldRuns<SeriesColumns> runs;
 
     FetchedRows(SeriesSource shard, ShardContent.Scan fetched, List<SeriesColumns> runs) {
         this.shard = shard;
         this.fetched = fetched;
-        this.runs = new HeldRuns(runs);
+        this.runs = new HeldRuns<>(runs, SeriesColumns::series);
     }
 
     SeriesSource shard() {

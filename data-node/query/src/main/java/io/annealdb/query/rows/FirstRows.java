@@ -1,7 +1,6 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.query.QueryContext;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +9,7 @@ import java.util.Map;
 /**
  * Finds the rows of many series that a LIMIT shows, so that the others need not be held. Immutable.
  */
-record FirstRows(RowOrder order, long rowsMax, QueryContext context) {
+record FirstRows(RowOrder order, long rowsMax) {
     /** Whether most of so many rows would be left out. */
     boolean leavesMostOf(long rows) {
         return rows / 2 > rowsMax;
@@ -20,10 +19,11 @@ record FirstRows(RowOrder order, long rowsMax, QueryContext context) {
      * How many rows of each run are among the first, from its beginning on.
      *
      * @param runs each in the order of the answer; those of one series in theirs
+     * @param ordered whether rows of one time stand in order of the runs: an answer's
      */
-    int[] counts(List<SeriesColumns> runs) {
+    int[] counts(List<SeriesColumns> runs, boolean ordered) {
         Map<SeriesColumns, Integer> shown = new IdentityHashMap<>();
-        MergedSeries merged = new MergedSeries(runs, order, context);
+        OrderedRows merged = CursorMerge.of(runs, order, ordered);
         for (long row = 0; row < rowsMax && merged.head() != null; row++) {
             shown.merge(merged.head().run(), 1, Integer::sum);
             merged.advance();
@@ -31,9 +31,9 @@ record FirstRows(RowOrder order, long rowsMax, QueryContext context) {
         return runs.stream().mapToInt(run -> shown.getOrDefault(run, 0)).toArray();
     }
 
-    /** The runs that have some of the first rows, without those behind. */
-    List<SeriesColumns> of(List<SeriesColumns> runs) {
-        int[] counts = counts(runs);
+    /** The runs that have some of the first rows, without their later rows. */
+    List<SeriesColumns> of(List<SeriesColumns> runs, boolean ordered) {
+        int[] counts = counts(runs, ordered);
         List<SeriesColumns> first = new ArrayList<>();
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {

@@ -1,11 +1,11 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryMemory;
 import io.annealdb.query.exec.HeldBytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** Runs that are held at once, and the memory that they take. For one thread. */
@@ -15,19 +15,18 @@ final class GatheredRuns {
      */
     private static final int MERGED_BYTES = 250;
 
-    private final LongSupplier bytesMax;
-    private final HeldBytes held;
+    /** Part of the statement's share beyond which held runs are cut down to its limit. */
+    private static final int HELD_SHARE = 4;
+
+    private final QueryMemory.Room room;
+    private final HeldBytes counted;
     private final List<SeriesColumns> runs = new ArrayList<>();
     private long bytes;
+    private boolean held;
 
-    /**
-     * @param bytesMax what they are to take at most
-     * @param holding notified of what they take where they cannot be fewer; ends the work by
-     *     throwing
-     */
-    GatheredRuns(LongSupplier bytesMax, LongConsumer holding) {
-        this.bytesMax = bytesMax;
-        this.held = new HeldBytes(holding);
+    GatheredRuns(QueryContext context) {
+        this.room = context.room();
+        this.counted = new HeldBytes(context::hold);
     }
 
     void add(SeriesColumns run) {
@@ -37,23 +36,46 @@ final class GatheredRuns {
 
     /** Puts others in the place of those from an index on. */
     void replace(int from, UnaryOperator<List<SeriesColumns>> by) {
-        List<SeriesColumns> behind = runs.subList(from, runs.size());
-        List<SeriesColumns> others = by.apply(behind);
-        behind.clear();
+        List<SeriesColumns> after = runs.subList(from, runs.size());
+        List<SeriesColumns> others = by.apply(after);
+        after.clear();
         bytes = 0;
         runs.addAll(others);
         runs.forEach(run -> bytes += MERGED_BYTES + run.heapBytes());
+        counted.release();
     }
 
-    /** Notifies of what they take, however much it is. */
+    /** Until they are cleared, they cannot be fewer by being read again later. */
     void hold() {
-        held.are(bytes);
+        held = true;
+    }
+
+    boolean isHeld() {
+        return held;
+    }
+
+    /**
+     * Whether held runs are to go to disk; else they are counted.
+     *
+     * @throws io.annealdb.query.QueryException if they can do neither
+     */
+    boolean isToBeSpilled() {
+        if (isWantedOnDisk()) {
+            return true;
+        }
+        counted.are(bytes);
+        return false;
+    }
+
+    private boolean isWantedOnDisk() {
+        return room.spill().wants(bytes - counted.notified(), bytes);
     }
 
     void clear() {
-        held.release();
+        counted.release();
         runs.clear();
         bytes = 0;
+        held = false;
     }
 
     List<SeriesColumns> runs() {
@@ -61,12 +83,12 @@ final class GatheredRuns {
     }
 
     boolean tooMany() {
-        return bytes > bytesMax.getAsLong();
+        return held ? bytes > room.share() / HELD_SHARE || isWantedOnDisk() : bytes > room.share();
     }
 
     /** Whether twice as many would be no trouble. */
     boolean few() {
-        return bytes < bytesMax.getAsLong() / 4;
+        return bytes < room.share() / 4;
     }
 
     /**
@@ -75,6 +97,6 @@ final class GatheredRuns {
      * @param read the part of all series that these are of
      */
     double share(double read) {
-        return Math.min(1, read * bytesMax.getAsLong() / 2 / bytes);
+        return Math.min(1, read * room.share() / 2 / bytes);
     }
 }

@@ -1,5 +1,7 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesColumns;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The groups of a statement in the order of the answer, and the rows of each, or the first ones:
@@ -53,6 +56,9 @@ public final class GroupHeads implements Iterator<GroupKey> {
     private RowFetch inBatches;
 
     private long bytesMax;
+
+    /** Whether this scan ends at a group that alone finds no room. */
+    private boolean givesUp;
 
     private List<Head> heads = new ArrayList<>();
     private PackedRuns held;
@@ -104,7 +110,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
         this.context = context.part();
         this.types = types;
         this.held = new PackedRuns(columns);
-        this.first = new FirstRows(order, rowsMax, this.context);
+        this.first = new FirstRows(order, rowsMax);
     }
 
     /**
@@ -133,10 +139,34 @@ public final class GroupHeads implements Iterator<GroupKey> {
 
     @Override
     public boolean hasNext() {
-        if (next == heads.size() && rest != null) {
-            read();
+        if (isScanDue()) {
+            read(false);
         }
         return next < heads.size();
+    }
+
+    private boolean isScanDue() {
+        return next == heads.size() && rest != null;
+    }
+
+    /**
+     * These groups, until a later scan meets one that memory has no room for.
+     *
+     * @param oneByOne all groups of the statement, each read for itself: they take over there
+     */
+    public Iterator<GroupKey> orElse(Supplier<Iterator<GroupKey>> oneByOne) {
+        return new AbstractIterator<>() {
+            private Iterator<GroupKey> keys = GroupHeads.this;
+
+            @Override
+            protected GroupKey computeNext() {
+                GroupKey from = rest;
+                if (isScanDue() && !read(true)) {
+                    keys = Iterators.filter(oneByOne.get(), key -> !isBefore(key, from));
+                }
+                return keys.hasNext() ? keys.next() : endOfData();
+            }
+        };
     }
 
     @Override
@@ -158,14 +188,23 @@ public final class GroupHeads implements Iterator<GroupKey> {
     }
 
     /**
-     * Reads the first groups, or those behind the ones that were held. To be called before the
-     * first is asked for.
+     * Reads the first groups. To be called before the first is asked for.
      *
      * @return false if the groups are to be read one by one: their rows are many, or take more
-     *     memory than there is. Never so when some were given
+     *     memory than there is.
      */
     public boolean read() {
+        return read(true);
+    }
+
+    /**
+     * Reads the first groups, or those after the ones that were held.
+     *
+     * @param replaceable whether they can be read one by one instead; else none is too large
+     */
+    private boolean read(boolean replaceable) {
         GroupKey from = rest;
+        givesUp = replaceable && context.room().spill().hasDisk();
         heads = new ArrayList<>();
         held = new PackedRuns(columns);
         next = 0;
@@ -176,6 +215,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
         for (MeasurementRead read : reads) {
             if (!takeAll(read, from)) {
                 heads = List.of();
+                rest = null;
                 held = new PackedRuns(columns);
                 context.room().close();
                 return false;
@@ -251,8 +291,8 @@ public final class GroupHeads implements Iterator<GroupKey> {
             if (from == null && hasTooManyRows()) {
                 return false;
             }
-            if (isFull()) {
-                makeRoom();
+            if (isFull() && !makeRoom()) {
+                return false;
             }
         }
         return true;
@@ -325,8 +365,10 @@ public final class GroupHeads implements Iterator<GroupKey> {
     /**
      * Leaves the last groups to the next scan. The first rows of a single one may take more room
      * than there is.
+     *
+     * @return false if that one is better sorted on disk
      */
-    private void makeRoom() {
+    private boolean makeRoom() {
         sort();
         int kept = heads.size() / 2;
         while (kept < heads.size()
@@ -336,15 +378,19 @@ public final class GroupHeads implements Iterator<GroupKey> {
         if (kept == heads.size()) {
             keepFirstRows();
             if (bytes > bytesMax / 2) {
+                if (givesUp) {
+                    return false;
+                }
                 context.hold(bytesMax);
                 bytesMax *= 2;
             }
-            return;
+            return true;
         }
         rest = heads.get(kept).group;
         keep(heads.subList(0, kept));
         filled.retain(key -> isBefore(key, rest));
         series = null; // its group may be among those left out
+        return true;
     }
 
     /** Of the last group, which has most of what is held. */
@@ -362,7 +408,7 @@ public final class GroupHeads implements Iterator<GroupKey> {
                 heads.subList(from, heads.size()).stream()
                         .map(head -> held.get(head.place))
                         .toList();
-        int[] counts = first.counts(Runs.byColumn(behind, types));
+        int[] counts = first.counts(Runs.byColumn(behind, types), false);
         keep(heads.subList(0, from));
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {

@@ -1,7 +1,6 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.Each;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagFinder;
@@ -14,44 +13,46 @@ import java.util.stream.Collectors;
 /**
  * Runs of rows in memory, which group after group asks for its own: those of a series, a
  * measurement or a tag's value are found without a look at the others. For one thread.
+ *
+ * @param <R> a run, or what stands for one
  */
-public final class HeldRuns {
+public final class HeldRuns<R> {
     /** So few are looked through for each group. */
     private static final int FEW_RUNS = 4;
 
-    private static final HeldRuns NONE = new HeldRuns(List.of());
-
-    private final List<SeriesColumns> runs;
-    private Map<SeriesKey, List<SeriesColumns>> bySeries; // null until it is needed
-    private Map<String, HeldRuns> byMeasurement; // likewise
-    private Map<String, HeldRuns> byTag; // likewise
+    private final List<R> runs;
+    private final Function<R, SeriesKey> seriesOf;
+    private Map<SeriesKey, List<R>> bySeries; // null until it is needed
+    private Map<String, HeldRuns<R>> byMeasurement; // likewise
+    private Map<String, HeldRuns<R>> byTag; // likewise
     private String tag; // by which that is
 
     /**
      * @param runs not copied
      */
-    public HeldRuns(List<SeriesColumns> runs) {
+    public HeldRuns(List<R> runs, Function<R, SeriesKey> seriesOf) {
         this.runs = runs;
+        this.seriesOf = seriesOf;
     }
 
-    public List<SeriesColumns> all() {
+    public List<R> all() {
         return runs;
     }
 
     /** Those of some series, in their order; not to be changed. */
-    public List<SeriesColumns> of(SeriesPredicate predicate) {
+    public List<R> of(SeriesPredicate predicate) {
         if (runs.size() > FEW_RUNS && predicate instanceof SeriesPredicate.SeriesIs one) {
             if (bySeries == null) {
-                bySeries = runs.stream().collect(Collectors.groupingBy(SeriesColumns::series));
+                bySeries = runs.stream().collect(Collectors.groupingBy(seriesOf));
             }
             return bySeries.getOrDefault(one.key(), List.of());
         }
         Predicate<SeriesKey> matcher = SeriesMatcher.of(predicate);
-        return Each.filter(narrowed(predicate).runs, run -> matcher.test(run.series()));
+        return Each.filter(narrowed(predicate).runs, run -> matcher.test(seriesOf.apply(run)));
     }
 
     /** Has all runs that match, and perhaps others. */
-    private HeldRuns narrowed(SeriesPredicate predicate) {
+    private HeldRuns<R> narrowed(SeriesPredicate predicate) {
         if (runs.size() <= FEW_RUNS) {
             return this;
         }
@@ -59,7 +60,7 @@ public final class HeldRuns {
             if (byMeasurement == null) {
                 byMeasurement = split(SeriesKey::measurement);
             }
-            return byMeasurement.getOrDefault(is.name(), NONE);
+            return byMeasurement.getOrDefault(is.name(), with(List.of()));
         }
         if (predicate instanceof SeriesPredicate.TagIs is) {
             if (!is.tag().equals(tag)) {
@@ -67,9 +68,9 @@ public final class HeldRuns {
                 byTag = split(series -> finder.values(series)[0]);
                 tag = is.tag();
             }
-            return byTag.getOrDefault(is.value(), NONE);
+            return byTag.getOrDefault(is.value(), with(List.of()));
         }
-        HeldRuns left = this;
+        HeldRuns<R> left = this;
         if (predicate instanceof SeriesPredicate.All all) {
             for (SeriesPredicate part : all.parts()) {
                 left = left.narrowed(part);
@@ -78,11 +79,15 @@ public final class HeldRuns {
         return left;
     }
 
-    private Map<String, HeldRuns> split(Function<SeriesKey, String> nameOf) {
+    private HeldRuns<R> with(List<R> others) {
+        return new HeldRuns<>(others, seriesOf);
+    }
+
+    private Map<String, HeldRuns<R>> split(Function<SeriesKey, String> nameOf) {
         return runs.stream()
                 .collect(
                         Collectors.groupingBy(
-                                run -> nameOf.apply(run.series()),
-                                Collectors.collectingAndThen(Collectors.toList(), HeldRuns::new)));
+                                run -> nameOf.apply(seriesOf.apply(run)),
+                                Collectors.collectingAndThen(Collectors.toList(), this::with)));
     }
 }

@@ -200,6 +200,11 @@ public final class MeasurementRead {
         return found.subquery();
     }
 
+    /** Whether that subquery groups by tags of its own. */
+    boolean ofGroupedSubquery() {
+        return found.subquery() && !found.subqueryTags().isEmpty();
+    }
+
     /** Whether rows may be read twice: a subquery would be run again, a budget would count them. */
     public boolean rereadable() {
         return !budget.limited() && !found.subquery();

@@ -21,74 +21,63 @@ import java.util.function.Predicate;
  * The rows of one group, merged over series and shards in their {@link RowOrder}; of one time,
  * those of a subquery stand in order of its answer. A group of few series is streamed; of many, the
  * rows of each source are gathered first: where there are very many, only those that come first, as
- * many as are wanted, or a slice of time after the other.
+ * many as are wanted, or a slice of time after the other. What cannot be sliced, as it is all of
+ * one time or cannot be read twice, is sorted on disk.
  */
 public final class MergedSeries implements OrderedRows {
     private final List<SeriesGroups.Part> parts;
     private final QueryContext context;
     private final FirstRows first;
-    private final List<SeriesCursor> series = new ArrayList<>();
     private final RowOrder order;
-    private final boolean rereadable;
     private final GatheredRuns gathered;
     private final TimeSlices slices;
-    private LoserTree next;
+    private List<SeriesCursor> series;
+    private ExternalSort sorted; // null unless rows of the slice are on disk
+    private OrderedRows slice;
     private SeriesCursor head;
     private int places;
 
+    /** Whether a slice that has too many rows is made shorter. */
+    private boolean divisible;
+
     /**
      * @param rowsMax how many rows will be looked at
-     * @param context its room is that of rows that are gathered at once; there are more where all
-     *     are of one time, or where they cannot be read twice
+     * @param context its room is that of rows that are gathered at once
      */
     public MergedSeries(
             List<SeriesGroups.Part> parts, RowOrder order, long rowsMax, QueryContext context) {
-        this(
-                parts,
-                order,
-                rowsMax,
-                Iterables.all(parts, part -> part.read().rereadable()),
-                context);
-        readSlice();
-    }
-
-    /** Of rows that are read already, each run for itself. */
-    public MergedSeries(List<SeriesColumns> runs, RowOrder order, QueryContext context) {
-        this(List.of(), order, Long.MAX_VALUE, false, context);
-        runs.forEach(run -> add(List.of(run).iterator(), false));
-        start();
-    }
-
-    private MergedSeries(
-            List<SeriesGroups.Part> parts,
-            RowOrder order,
-            long rowsMax,
-            boolean rereadable,
-            QueryContext context) {
         this.parts = parts;
         this.context = context;
-        this.first = new FirstRows(order, rowsMax, context);
+        this.first = new FirstRows(order, rowsMax);
         this.order = order;
-        this.rereadable = rereadable;
-        this.gathered =
-                new GatheredRuns(
-                        rereadable ? context.room()::share : () -> Long.MAX_VALUE, context::hold);
+        this.divisible = Iterables.all(parts, part -> part.read().rereadable());
+        this.gathered = new GatheredRuns(context);
         this.slices = new TimeSlices(order.ascending());
+        readSlice();
     }
 
     /** Begins to merge the next slice that has rows, if there is one. */
     private void readSlice() {
+        slice = null;
         do {
             while (!open()) {
                 // The slice is a shorter one now.
             }
-        } while (series.isEmpty() && slices.next(true));
-        start();
+        } while (series.isEmpty() && sorted == null && slices.next(true));
+        if (sorted != null) {
+            spill();
+            // Other times will have as many rows, and each slice would go through all series.
+            slices.leaveRestWhole();
+            divisible = false;
+        }
+        slice = sorted == null ? new CursorMerge(series, order) : sorted.rows();
+        head = slice.head();
     }
 
     /** False if the slice has too many rows, and was made shorter. */
     private boolean open() {
-        series.clear();
+        series = new ArrayList<>();
+        sorted = null;
         gathered.clear();
         List<SeriesGroups.Part> inSlice = Each.filter(parts, this::mayBeInSlice);
         Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few = new IdentityHashMap<>();
@@ -152,7 +141,7 @@ public final class MergedSeries implements OrderedRows {
     }
 
     private boolean gather(SeriesGroups.Part part, Iterator<SeriesColumns> runs) {
-        boolean divisible = rereadable;
+        boolean ordered = part.read().ofSubquery();
         int before = gathered.runs().size();
         SeriesKey last = null;
         long seriesSeen = 0;
@@ -172,56 +161,65 @@ public final class MergedSeries implements OrderedRows {
             rowsOfSeries += run.size();
             rows += run.size();
             gathered.add(run);
-            if (rereadable && gathered.tooMany() && first.leavesMostOf(rows)) {
-                gathered.replace(before, first::of);
+            if (first.leavesMostOf(rows) && gathered.tooMany()) {
+                gathered.replace(before, all -> first.of(all, ordered));
                 rows = first.rowsMax();
             }
-            if (divisible && gathered.tooMany()) {
-                double read = Math.min(1, (double) seriesSeen / part.size());
-                divisible = slices.narrow(gathered.runs(), gathered.share(read));
-                if (divisible) {
-                    return false;
-                }
+            if (isTooMuch() && shorten((double) seriesSeen / part.size())) {
+                return false;
             }
-            if (!divisible) {
-                gathered.hold();
+            if (gathered.isHeld() && gathered.isToBeSpilled()) {
+                addGathered(before, ordered);
+                spill();
+                before = 0;
+                rows = 0;
             }
         }
+        addGathered(before, ordered);
+        return true;
+    }
+
+    /** Whether more is gathered than may be without being counted as held. */
+    private boolean isTooMuch() {
+        return !gathered.isHeld() && (!divisible || gathered.tooMany());
+    }
+
+    /**
+     * Lets the slice end earlier; where it cannot, its rows count as held.
+     *
+     * @param read the part of all series that the gathered rows are of
+     */
+    private boolean shorten(double read) {
+        if (divisible && slices.narrow(gathered.runs(), gathered.share(Math.min(1, read)))) {
+            return true;
+        }
+        gathered.hold();
+        return false;
+    }
+
+    private void addGathered(int from, boolean ordered) {
         Map<SeriesKey, List<SeriesColumns>> bySeries = new LinkedHashMap<>();
-        for (SeriesColumns run : gathered.runs().subList(before, gathered.runs().size())) {
+        for (SeriesColumns run : gathered.runs().subList(from, gathered.runs().size())) {
             bySeries.computeIfAbsent(run.series(), k -> new ArrayList<>(1)).add(run);
         }
-        bySeries.values().forEach(each -> add(each.iterator(), part.read().ofSubquery()));
-        return true;
+        bySeries.values().forEach(each -> add(each.iterator(), ordered));
     }
 
     /**
      * @param ordered whether rows of one time stand in order of the runs: an answer's
      */
     private void add(Iterator<SeriesColumns> runs, boolean ordered) {
-        SeriesCursor cursor = new SeriesCursor(runs, ordered ? ++places : 0);
-        if (cursor.advance()) {
-            series.add(cursor);
-        }
+        CursorMerge.add(runs, ordered ? ++places : 0, series);
     }
 
-    /** Begins to merge what was added. Numbers stand for keys: these are long, and much alike. */
-    private void start() {
-        if (series.size() > 1) {
-            order.sort(series);
+    /** Moves the rows of all series that were added to disk. */
+    private void spill() {
+        if (sorted == null) {
+            sorted = new ExternalSort(order, first.rowsMax(), context);
         }
-        long[] first = new long[series.size()];
-        for (int number = 0; number < first.length; number++) {
-            series.get(number).number(number);
-            first[number] = order.key(series.get(number).time());
-        }
-        next = LoserTree.of(first, order.ties(series));
-        findHead();
-    }
-
-    private void findHead() {
-        int winner = next.winner();
-        head = winner < 0 ? null : series.get(winner);
+        sorted.add(new CursorMerge(series, order));
+        series = new ArrayList<>();
+        gathered.replace(0, all -> List.of());
     }
 
     @Override
@@ -231,8 +229,8 @@ public final class MergedSeries implements OrderedRows {
 
     @Override
     public void advance() {
-        next.advance(head.advance() ? order.key(head.time()) : LoserTree.END);
-        findHead();
+        slice.advance();
+        head = slice.head();
         if (head == null && slices.next(gathered.few())) {
             readSlice();
         }

@@ -128,6 +128,16 @@ public final class RowOrder {
                 };
     }
 
+    /** Of two rows of one time, whatever their series: less than 0 if the first comes first. */
+    int compareAtOneTime(SeriesCursor one, SeriesCursor other) {
+        if (one.place() != other.place()) {
+            return Integer.compare(one.place(), other.place());
+        }
+        int order = compare(texts, one, other);
+        order = order != 0 ? order : one.run().series().compareTo(other.run().series());
+        return ascending ? order : -order;
+    }
+
     private boolean differ(SeriesCursor one, SeriesCursor other) {
         return one.place() != other.place() || compare(ofSeries, one, other) != 0;
     }

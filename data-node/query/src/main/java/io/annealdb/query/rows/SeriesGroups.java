@@ -34,6 +34,9 @@ public final class SeriesGroups {
     /** So many series of a group and source are kept by name; of more only the number. */
     static final int NAMED_MAX = 16;
 
+    /** The size of a part whose series were not counted. */
+    private static final int UNKNOWN = Integer.MAX_VALUE;
+
     /** So many series of all groups are asked for by name. */
     private static final int SLICE_NAMED_MAX = 256;
 
@@ -134,6 +137,43 @@ public final class SeriesGroups {
         if (sliced && picked.isEmpty()) {
             keepSlice(groups, sliceStart, SeriesGroups::heapBytesOfParts);
         }
+    }
+
+    private SeriesGroups(QueryContext context) {
+        this.context = context;
+        this.held = new HeldBytes(context::hold);
+        this.sliceStart = 0;
+        this.sliceEnd = Long.MAX_VALUE;
+        this.picked = Optional.empty();
+    }
+
+    /**
+     * The same for a statement that reads the rows of each group once, and neither counts nor
+     * slices series. If they are one group out of one subquery, that is not asked for its series:
+     * so its rows are computed as they are read, and need no buffer.
+     */
+    public static SeriesGroups readOnce(
+            List<MeasurementRead> reads,
+            BoundSelect bound,
+            OpenShards shards,
+            QueryContext context) {
+        if (reads.size() != 1
+                || !reads.get(0).ofSubquery()
+                || reads.get(0).measurements().size() != 1
+                || !bound.dimensions().isEmpty()) {
+            return new SeriesGroups(reads, bound, shards, context);
+        }
+        MeasurementRead read = reads.get(0);
+        SeriesSource subquery = read.sources().get(0);
+        SeriesKey untagged = SeriesKey.of(read.measurement(), Map.of());
+        GroupKey group = GroupKey.of(untagged, List.of());
+        SeriesGroups one = new SeriesGroups(context);
+        if (read.ofGroupedSubquery()) {
+            one.groups.put(group, List.of(new Part(read, subquery, group, List.of(), UNKNOWN)));
+        } else if (read.series().matches(untagged)) {
+            one.groups.put(group, List.of(new Part(read, subquery, group, List.of(untagged), 1)));
+        }
+        return one;
     }
 
     /** An offset without a limit leaves nothing, as in InfluxDB. */

@@ -70,8 +70,13 @@ final class TimeSlices {
         return true;
     }
 
+    /** Has the next slice take all time that is left. */
+    void leaveRestWhole() {
+        lastSeen = Long.MIN_VALUE;
+    }
+
     /**
-     * Goes on to the slice behind.
+     * Goes on to the slice after this one.
      *
      * @param roomy whether it may be longer than this one
      * @return false if this was the last

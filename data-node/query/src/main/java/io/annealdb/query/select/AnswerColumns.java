@@ -22,6 +22,7 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
     private List<FieldType> types;
     private ResultSeries series;
     private SeriesKey key;
+    private boolean ended;
 
     /**
      * @param typesOf by measurement: of the columns after time; null for one that has no values
@@ -34,7 +35,8 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
     @Override
     public boolean hasNext() {
         while (series == null || !series.rows().hasNext()) {
-            if (!answer.hasNext()) {
+            if (ended || !answer.hasNext()) {
+                end();
                 return false;
             }
             String before = series == null ? null : series.name();
@@ -45,6 +47,13 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
             key = SeriesKey.of(series.name(), series.tags());
         }
         return true;
+    }
+
+    /** What the answer has held is free for the statement that reads it. */
+    private void end() {
+        ended = true;
+        series = null;
+        answer.close();
     }
 
     @Override

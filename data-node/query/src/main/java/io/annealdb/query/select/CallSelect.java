@@ -83,22 +83,17 @@ final class CallSelect extends SelectRun {
                             .orElse(null);
         }
         stored = fetched == null ? null : GroupValues.together(bound, fetched, context);
-        if (stored != null) {
-            return stored.keys();
-        }
+        return stored != null ? stored.keys(this::groupByGroup) : groupByGroup();
+    }
+
+    /** The groups, where no scan has the stored values of all. */
+    private Iterator<GroupKey> groupByGroup() {
         boolean storedValues = Iterables.any(bound.calls(), CallSelect::readsStored);
         boolean listed =
                 storedValues
                         || limitsSeries()
                         || Iterables.all(bound.calls(), call -> call.column().tag());
-        SeriesGroups all =
-                listed
-                        ? new SeriesGroups(
-                                fetched == null ? MeasurementRead.together(reads) : fetched,
-                                bound,
-                                shards,
-                                context)
-                        : null;
+        SeriesGroups all = listed ? listGroups() : null;
         List<GroupKey> inOrder = listed ? all.inOrder(groupsAscend()) : List.of();
         stored = storedValues ? GroupValues.of(bound, all, inOrder, context) : null;
         BoundSelect whole = bound;
@@ -115,6 +110,14 @@ final class CallSelect extends SelectRun {
             totals = aggregated(all);
         }
         return listed ? inOrder.iterator() : totals.keys();
+    }
+
+    private SeriesGroups listGroups() {
+        List<MeasurementRead> read = fetched == null ? MeasurementRead.together(reads) : fetched;
+        boolean once = bound.calls().size() == 1 && readsStored(bound.calls().get(0));
+        return once && !limitsSeries()
+                ? SeriesGroups.readOnce(read, bound, shards, context)
+                : new SeriesGroups(read, bound, shards, context);
     }
 
     /** What is read of stored values, if one scan can do that for all groups. */

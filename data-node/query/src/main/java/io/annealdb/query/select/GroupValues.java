@@ -11,10 +11,10 @@ import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.CursorMerge;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
-import io.annealdb.query.rows.MergedSeries;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.Runs;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The values that transformations work on as they are stored, group by group: of all groups by one
@@ -128,9 +129,13 @@ final class GroupValues {
         }
     }
 
-    /** Those that have values, in order; only if all are read by one scan. */
-    Iterator<GroupKey> keys() {
-        return heads;
+    /**
+     * Those that have values, in order; only if all are read by one scan.
+     *
+     * @param oneByOne as {@link GroupHeads#orElse} has it
+     */
+    Iterator<GroupKey> keys(Supplier<Iterator<GroupKey>> oneByOne) {
+        return heads.orElse(oneByOne);
     }
 
     /** The rows of the group that was given last. */
@@ -139,8 +144,7 @@ final class GroupValues {
         if (heads != null) {
             List<StoredRun> runs = heads.runs();
             return column ->
-                    new MergedSeries(
-                            Runs.byColumn(runs, new FieldType[] {column.type()}), order, ofGroup);
+                    CursorMerge.of(Runs.byColumn(runs, new FieldType[] {column.type()}), order);
         }
         return column ->
                 TimeBatches.of(windows.get(column).parts(group), order, Long.MAX_VALUE, ofGroup);

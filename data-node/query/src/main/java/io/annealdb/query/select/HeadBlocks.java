@@ -4,29 +4,34 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.StoredRun;
-import io.annealdb.query.rows.GroupHeads;
+import io.annealdb.query.exec.GroupKey;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
 /**
  * The series of an answer with few rows of each, as many at a time as are worth a piece of work.
+ * They end where groups begin to be read one by one.
  */
 final class HeadBlocks implements Iterator<SeriesBlock> {
-    private final GroupHeads heads;
+    private final Iterator<GroupKey> groups;
+    private final StoredGroups stored;
     private final Function<List<StoredRun>, RowBlock> merge;
     private final SeriesBlockBuilder block;
     private final QueryContext context;
 
     /**
+     * @param groups those of {@code stored}
      * @param merge gives the rows of several runs in their order
      */
     HeadBlocks(
-            GroupHeads heads,
+            Iterator<GroupKey> groups,
+            StoredGroups stored,
             Function<List<StoredRun>, RowBlock> merge,
             SeriesBlockBuilder block,
             QueryContext context) {
-        this.heads = heads;
+        this.groups = groups;
+        this.stored = stored;
         this.merge = merge;
         this.block = block;
         this.context = context;
@@ -34,7 +39,7 @@ final class HeadBlocks implements Iterator<SeriesBlock> {
 
     @Override
     public boolean hasNext() {
-        return heads.hasNext();
+        return groups.hasNext() && stored.heads().isPresent();
     }
 
     @Override
@@ -42,14 +47,14 @@ final class HeadBlocks implements Iterator<SeriesBlock> {
         context.checkCancelled();
         block.begin();
         do {
-            heads.next();
-            List<StoredRun> group = heads.runs();
+            groups.next();
+            List<StoredRun> group = stored.heads().orElseThrow().runs();
             if (group.size() == 1) {
                 block.add(group.get(0));
             } else {
                 block.add(merge.apply(group));
             }
-        } while (!block.isFull() && heads.hasNext());
+        } while (!block.isFull() && hasNext());
         return block.build();
     }
 }

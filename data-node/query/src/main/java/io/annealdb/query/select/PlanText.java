@@ -1,7 +1,8 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.ScanCost;
-import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
@@ -11,8 +12,10 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.MeasurementRead;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,10 +36,10 @@ final class PlanText {
 
     private void add(SelectPlan plan) {
         plan.subqueries().forEach(subquery -> add(subquery.plan()));
-        plan.parts().forEach(this::add);
+        plan.parts().forEach(part -> add(part, plan.shards()));
     }
 
-    private void add(SelectPlan.Part plan) {
+    private void add(SelectPlan.Part plan, OpenShards shards) {
         List<MeasurementRead> stored =
                 plan.reads().stream()
                         .filter(
@@ -55,7 +58,7 @@ final class PlanText {
         if (expressions.isEmpty()) {
             expressions.add("<nil>");
         }
-        Cost cost = Cost.of(stored, bound.select());
+        Cost cost = Cost.of(stored, bound.select(), shards);
         for (String expression : expressions) {
             if (!lines.isEmpty()) {
                 lines.add("");
@@ -75,25 +78,21 @@ final class PlanText {
 
     /** Of all expressions alike: they are read together. */
     private record Cost(int shards, ScanCost scan) {
-        static Cost of(List<MeasurementRead> reads, CompiledSelect select) {
-            Set<SeriesSource> shards = new LinkedHashSet<>();
-            ScanCost sum = ScanCost.NONE;
-            for (MeasurementRead read : reads) {
-                for (SeriesSource source : read.sources()) {
-                    ScanCost here =
-                            ((ShardSource) source)
-                                    .ask(
-                                            new Question.Cost(
-                                                    read.series(),
-                                                    select.minTime(select.lookback()),
-                                                    select.maxTime(select.lookback())));
-                    if (here.series() > 0) {
-                        shards.add(source);
-                        sum = sum.plus(here);
-                    }
-                }
+        static Cost of(List<MeasurementRead> reads, CompiledSelect select, OpenShards open) {
+            Map<ShardSource, ScanCost> byShard = new HashMap<>();
+            for (MeasurementRead read : MeasurementRead.together(reads)) {
+                open.ask(
+                        Each.map(read.sources(), ShardSource.class::cast),
+                        new Question.Cost(
+                                read.series(),
+                                select.minTime(select.lookback()),
+                                select.maxTime(select.lookback())),
+                        (shard, cost) -> byShard.merge(shard, cost, ScanCost::plus));
             }
-            return new Cost(shards.size(), sum);
+            byShard.values().removeIf(cost -> cost.series() == 0);
+            return new Cost(
+                    byShard.size(),
+                    byShard.values().stream().reduce(ScanCost.NONE, ScanCost::plus));
         }
     }
 

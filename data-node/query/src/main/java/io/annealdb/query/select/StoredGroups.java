@@ -9,10 +9,10 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.CursorMerge;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.MeasurementRead;
-import io.annealdb.query.rows.MergedSeries;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The groups of a {@link StoredSelect} in some sources, and the rows of each: out of one scan where
@@ -65,7 +66,7 @@ final class StoredGroups {
             OpenShards shards) {
         Set<GroupKey> wanted = listed == null ? null : listed.keys();
         heads = headsOf(reads, wanted, several, plain).filter(GroupHeads::read).orElse(null);
-        return heads != null ? heads : oneByOne(reads, listed, shards);
+        return headsOrElse(() -> oneByOne(reads, listed, shards));
     }
 
     /**
@@ -79,9 +80,12 @@ final class StoredGroups {
         Optional<GroupHeads> first = headsOf(reads, null, true, plain);
         first.ifPresent(some -> some.readInBatches(new RowFetch(shards, context)));
         heads = first.filter(GroupHeads::read).orElse(null);
-        return heads != null
-                ? heads
-                : oneByOne(new RowFetch(shards, context).of(reads, rowsMax), null, shards);
+        return headsOrElse(
+                () -> oneByOne(new RowFetch(shards, context).of(reads, rowsMax), null, shards));
+    }
+
+    private Iterator<GroupKey> headsOrElse(Supplier<Iterator<GroupKey>> oneByOne) {
+        return heads == null ? oneByOne.get() : heads.orElse(oneByOne);
     }
 
     /** Empty where the rows of all groups cannot come out of one scan. */
@@ -101,8 +105,9 @@ final class StoredGroups {
 
     private Iterator<GroupKey> oneByOne(
             List<MeasurementRead> reads, SeriesGroups listed, OpenShards shards) {
+        heads = null;
         SeriesGroups all =
-                listed != null ? listed : new SeriesGroups(reads, bound, shards, context);
+                listed != null ? listed : SeriesGroups.readOnce(reads, bound, shards, context);
         List<GroupKey> inOrder = all.inOrder(bound.select().ascending());
         members = new GroupWindows(all, inOrder, read -> read, rowsMax, 1, context);
         return inOrder.iterator();
@@ -119,7 +124,7 @@ final class StoredGroups {
                 : Iterables.all(reads, MeasurementRead::shardsCanLimit);
     }
 
-    /** Empty unless all groups come out of one scan. */
+    /** Empty from the first group on that is read by itself. */
     Optional<GroupHeads> heads() {
         return Optional.ofNullable(heads);
     }
@@ -132,6 +137,6 @@ final class StoredGroups {
     }
 
     OrderedRows merged(List<StoredRun> runs) {
-        return new MergedSeries(Runs.byColumn(runs, fieldTypes), order, context);
+        return CursorMerge.of(Runs.byColumn(runs, fieldTypes), order);
     }
 }

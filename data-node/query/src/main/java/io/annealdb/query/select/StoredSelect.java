@@ -145,11 +145,11 @@ final class StoredSelect extends SelectRun {
         if (reads.size() != 1 || begun() || plain == null || bound.select().rowOffset() > 0) {
             return Optional.empty();
         }
-        groups();
+        Iterator<GroupKey> groups = groups();
         SeriesBlockBuilder block = blockOf(reads.get(0).measurement());
         return stored.heads()
                 .filter(heads -> isFew(rowsMax) || isFew(heads.longest()))
-                .map(heads -> new HeadBlocks(heads, this::merged, block, context));
+                .map(heads -> new HeadBlocks(groups, stored, this::merged, block, context));
     }
 
     private static boolean isFew(long rows) {

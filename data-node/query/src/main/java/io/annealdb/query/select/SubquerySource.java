@@ -11,12 +11,11 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.SubqueryColumns;
+import io.annealdb.query.rows.BufferedAnswer;
 import io.annealdb.query.rows.FoundMeasurement;
-import io.annealdb.query.rows.HeldRuns;
 import io.annealdb.query.rows.PickedRuns;
 import io.annealdb.query.rows.SeriesMatcher;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -28,14 +27,14 @@ import java.util.function.Predicate;
 /**
  * The answer to a subquery as series: its columns are their fields, the tags it is grouped by their
  * tags. One time may come several times in a series. A statement that scans it once has it computed
- * on the way; one that asks for its series first has its rows kept in memory, in columns.
+ * on the way; one that asks for its series first has its rows buffered.
  */
 final class SubquerySource implements SeriesSource {
     private final SelectPlan plan;
     private final Map<String, List<FieldType>> outputTypes;
     private final QueryContext context;
     private List<String> around = List.of();
-    private HeldRuns kept;
+    private BufferedAnswer kept;
 
     SubquerySource(SelectPlan plan, QueryContext context) {
         this.plan = plan;
@@ -127,16 +126,9 @@ final class SubquerySource implements SeriesSource {
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate) {
         if (kept == null) {
-            List<SeriesColumns> all = new ArrayList<>();
-            computed(plan)
-                    .forEachRemaining(
-                            run -> {
-                                all.add(run);
-                                context.hold(run.heapBytes());
-                            });
-            kept = new HeldRuns(all);
+            kept = new BufferedAnswer(computed(plan), context);
         }
-        return kept.of(predicate).stream().map(SeriesColumns::series).distinct().toList();
+        return kept.series(predicate);
     }
 
     /** The range is not looked at: it went into the subquery's own when that was compiled. */
@@ -145,8 +137,7 @@ final class SubquerySource implements SeriesSource {
         List<String> fields = scan.fields();
         int[] places = fields.stream().mapToInt(plan.bound().namesAround()::indexOf).toArray();
         if (kept != null) {
-            return new PickedRuns(
-                    kept.of(scan.series()).iterator(), run -> columns(run, fields, places));
+            return new PickedRuns(kept.runs(scan.series()), run -> columns(run, fields, places));
         }
         Predicate<SeriesKey> wanted = SeriesMatcher.of(scan.series());
         return new PickedRuns(

@@ -223,7 +223,7 @@ final class StatementRun {
         open(id);
         if (blocks.isPresent()) {
             writer.get().accept(counted(blocks.get()));
-            more = false;
+            more = answer.hasNext();
         }
         Chunking chunking = chunkRows > 0 ? Chunking.of(statements.get(id)) : Chunking.NONE;
         int count = 0;

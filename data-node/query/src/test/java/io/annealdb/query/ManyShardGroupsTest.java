@@ -185,6 +185,22 @@ class ManyShardGroupsTest {
     }
 
     @Test
+    void groupsWithManySeriesInSomeShardsAreFetchedTogetherToo() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 60 * 20; row++) {
+            String line = "m,d=d" + row % 20 + (row < 20 ? "" : ",h=h" + row / 20) + " f=" + row;
+            cluster.write("db", line + ",g=1 " + row % 20);
+            if (row % 20 < 5) {
+                cluster.write("db", line + ",g=2 " + (100 + row % 20));
+            }
+        }
+        String statement = "SELECT difference(f), difference(g) FROM m WHERE d != 'd1' GROUP BY h";
+        String expected = Answer.of(cluster, statement);
+        assertThat(scans(cluster.elsewhere(), statement)).as("two windows").isEqualTo(2 * 2 * 2);
+        assertThat(Answer.of(cluster, statement)).isEqualTo(expected);
+    }
+
+    @Test
     void theNewestRowOfEachGroupTakesTheMemoryOfOneShardGroup() {
         FakeCluster cluster = new FakeCluster(10, 1, 50).create("db");
         for (int row = 0; row < 40 * 300; row++) {

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The parts of groups that are read one after the other. A group of few series would cost a call
- * for each series and shard on another node; so the rows of several such groups are fetched
+ * The parts of groups that are read one after the other. A group would cost a call for each shard
+ * on another node, or for each of its few series there; so the rows of several groups are fetched
  * together, in one call a node, as many as memory has room for. A group that alone has more is
  * streamed. For one thread.
  *
@@ -42,6 +42,12 @@ public final class GroupWindows {
 
     /** Bounds the condition that names the series of a window. */
     private static final long KEY_BYTES_MAX = 128 << 10;
+
+    /** What the tags of a group add to that condition, beside their text. */
+    private static final int TAGS_BYTES = 100;
+
+    /** The least that a series with rows takes in a window. */
+    private static final int RUN_BYTES = 200;
 
     private final SeriesGroups groups;
     private final List<GroupKey> inOrder;
@@ -115,7 +121,7 @@ public final class GroupWindows {
         while (count < groupsMax && current + count < inOrder.size()) {
             List<Part> more = groups.parts(inOrder.get(current + count));
             keyBytes += keyBytes(more);
-            if (keyBytes > KEY_BYTES_MAX || !Iterables.all(more, Part::isFew)) {
+            if (keyBytes > KEY_BYTES_MAX || Each.sum(more, Part::size) > bytesMax() / RUN_BYTES) {
                 break;
             }
             parts.addAll(Each.filter(more, part -> part.source() instanceof ShardSource));
@@ -129,13 +135,33 @@ public final class GroupWindows {
     }
 
     private static long keyBytes(List<Part> parts) {
-        return Each.sum(keys(parts), SeriesKey::heapBytes);
+        return Each.sum(keys(parts), SeriesKey::heapBytes)
+                + Each.sum(byTags(parts), group -> TAGS_BYTES + group.bytes().length);
     }
 
+    private long bytesMax() {
+        return context.room().share() / SHARE / beside;
+    }
+
+    /** The groups that have too many series in some shard to name them. */
+    private static Set<GroupKey> byTags(List<Part> parts) {
+        Set<GroupKey> large = new LinkedHashSet<>();
+        for (Part part : parts) {
+            if (!part.isFew()) {
+                large.add(part.group());
+            }
+        }
+        return large;
+    }
+
+    /** The series of the other groups. */
     private static Set<SeriesKey> keys(List<Part> parts) {
+        Set<GroupKey> large = byTags(parts);
         Set<SeriesKey> keys = new LinkedHashSet<>();
         for (Part part : parts) {
-            keys.addAll(part.named());
+            if (!large.contains(part.group())) {
+                keys.addAll(part.named());
+            }
         }
         return keys;
     }
@@ -145,7 +171,7 @@ public final class GroupWindows {
     }
 
     private void fetchWindow(List<Part> parts, int count) {
-        long bytesMax = context.room().share() / SHARE / beside;
+        long bytesMax = bytesMax();
         Map<MeasurementRead, List<Part>> byRead =
                 parts.stream()
                         .collect(
@@ -177,7 +203,8 @@ public final class GroupWindows {
     /** The bytes that it has read; it stops once they are more than those allowed. */
     private long fetch(MeasurementRead read, List<Part> parts, long bytesMax) {
         List<SeriesSource> shards = parts.stream().map(Part::source).distinct().toList();
-        ShardContent.Scan scan = read.scanOf(named(parts), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+        ShardContent.Scan scan =
+                read.scanOf(named(read, parts), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
         Map<SeriesSource, SeriesSource> rows = new HashMap<>();
         fetched.put(read, rows);
         long bytes = 0;
@@ -202,7 +229,13 @@ public final class GroupWindows {
         return bytes;
     }
 
-    private static SeriesPredicate named(List<Part> parts) {
-        return new SeriesPredicate.Any(Each.map(keys(parts), SeriesPredicate.SeriesIs::new));
+    private static SeriesPredicate named(MeasurementRead read, List<Part> parts) {
+        List<SeriesPredicate> named = new ArrayList<>();
+        keys(parts).forEach(key -> named.add(new SeriesPredicate.SeriesIs(key)));
+        Set<GroupKey> large = byTags(parts);
+        if (!large.isEmpty()) {
+            named.add(read.series(large));
+        }
+        return new SeriesPredicate.Any(named);
     }
 }

@@ -22,6 +22,7 @@ import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
 import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -217,8 +218,21 @@ public final class MeasurementRead {
 
     /** The same of a group, and perhaps of others that have tags where it has none. */
     SeriesPredicate series(GroupKey group) {
+        return withTags(series(Set.of(group.measurement())), group);
+    }
+
+    /** The same of several groups. */
+    SeriesPredicate series(Collection<GroupKey> groups) {
+        List<SeriesPredicate> each = new ArrayList<>();
+        for (GroupKey group : groups) {
+            each.add(withTags(new SeriesPredicate.MeasurementIs(group.measurement()), group));
+        }
+        return meetingCondition(new SeriesPredicate.Any(each));
+    }
+
+    private static SeriesPredicate withTags(SeriesPredicate some, GroupKey group) {
         List<SeriesPredicate> parts = new ArrayList<>();
-        parts.add(series(Set.of(group.measurement())));
+        parts.add(some);
         group.tagMap()
                 .forEach(
                         (tag, value) -> {
@@ -231,7 +245,10 @@ public final class MeasurementRead {
 
     private SeriesPredicate series(Set<String> measurements) {
         List<SeriesPredicate> of = Each.map(measurements, SeriesPredicate.MeasurementIs::new);
-        SeriesPredicate named = of.size() == 1 ? of.get(0) : new SeriesPredicate.Any(of);
+        return meetingCondition(of.size() == 1 ? of.get(0) : new SeriesPredicate.Any(of));
+    }
+
+    private SeriesPredicate meetingCondition(SeriesPredicate named) {
         return new SeriesPredicate.All(
                 picked == null
                         ? List.of(named, filter.series())

@@ -7,28 +7,25 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.exec.ShardCatalog;
-import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.show.GoDuration;
 import io.annealdb.query.statement.SelectExecutor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
 /**
- * EXPLAIN ANALYZE: answers a SELECT to its end, throws the rows away, and tells what took how long:
+ * EXPLAIN ANALYZE: answers a SELECT to its end, throws the rows away, and says what took how long:
  * planning, execution, and each shard at the node that was read.
  */
 final class AnalyzedSelect {
-    private final ShardCatalog shards;
+    private final MeasuredCatalog shards;
     private final ClusterImage image;
     private final InstantSource clock;
-    private final List<MeasuredShard> measured = new ArrayList<>();
 
     AnalyzedSelect(ShardCatalog shards, ClusterImage image, InstantSource clock) {
-        this.shards = shards;
+        this.shards = new MeasuredCatalog(shards, clock);
         this.image = image;
         this.clock = clock;
     }
@@ -38,7 +35,7 @@ final class AnalyzedSelect {
         long series = 0;
         long rows = 0;
         Instant planned;
-        try (QueryResult answer = new SelectExecutor(this::open).execute(select, context)) {
+        try (QueryResult answer = new SelectExecutor(shards).execute(select, context)) {
             planned = clock.instant();
             while (answer.hasNext()) {
                 Iterator<Object[]> each = answer.next().rows();
@@ -59,7 +56,7 @@ final class AnalyzedSelect {
         top.add("rows", rows);
         TextTree cursor = top.add("build_cursor");
         cursor.add("labels").add("statement", select);
-        measured.forEach(shard -> add(shard, cursor));
+        shards.shards().forEach(shard -> add(shard, cursor));
         return QueryResult.of(
                 List.of(
                         ResultSeries.table(
@@ -88,16 +85,5 @@ final class AnalyzedSelect {
 
     private static String time(Duration duration) {
         return GoDuration.of(Math.max(0, duration.toNanos()));
-    }
-
-    private List<ShardSource> open(
-            String database, String retentionPolicy, long minTime, long maxTime) {
-        List<ShardSource> opened = new ArrayList<>();
-        for (ShardSource shard : shards.open(database, retentionPolicy, minTime, maxTime)) {
-            MeasuredShard each = new MeasuredShard((FailoverShardSource) shard, clock);
-            measured.add(each);
-            opened.add(each);
-        }
-        return opened;
     }
 }

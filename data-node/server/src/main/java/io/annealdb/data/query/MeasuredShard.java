@@ -3,6 +3,8 @@ package io.annealdb.data.query;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.TimeRange;
+import io.annealdb.query.OpenScan;
+import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.time.Duration;
@@ -68,20 +70,44 @@ final class MeasuredShard implements ShardSource {
 
     @Override
     public <A> A ask(Question<A> question) {
-        totals += question instanceof Question.Totals ? 1 : 0;
-        A answer = timed(() -> shard.ask(question));
-        if (answer instanceof Question.PlannedRows planned && planned.rows().isPresent()) {
+        Instant start = clock.instant();
+        A answer = shard.ask(question);
+        answered(answer, Duration.between(start, clock.instant()));
+        return answer;
+    }
+
+    /** Counts an answer, whether the shard was asked alone or with others. */
+    void answered(Object answer, Duration after) {
+        time = time.plus(after);
+        if (answer instanceof GroupTotals
+                || answer instanceof Question.PlannedTotals sums && sums.totals().isPresent()) {
+            totals++;
+        } else if (answer instanceof Question.PlannedRows planned && planned.rows().isPresent()) {
             scans++;
             planned.rows().get().forEach(run -> rows += run.size());
         }
-        return answer;
     }
 
     @Override
     public Iterator<SeriesColumns> scan(ShardContent.Scan scan) {
+        return measured(timed(() -> shard.scan(scan)));
+    }
+
+    @Override
+    public Iterator<SeriesColumns> scanSoon(ShardContent.Scan scan) {
+        return measured(timed(() -> shard.scanSoon(scan)));
+    }
+
+    private OpenScan measured(Iterator<SeriesColumns> runs) {
         scans++;
-        Iterator<SeriesColumns> runs = timed(() -> shard.scan(scan));
-        return new Iterator<>() {
+        return new OpenScan() {
+            @Override
+            public void abandon() {
+                if (runs instanceof OpenScan open) {
+                    open.abandon();
+                }
+            }
+
             @Override
             public boolean hasNext() {
                 return timed(runs::hasNext);

@@ -18,6 +18,10 @@ class ManyShardGroupsTest {
     /** Too little for the rows of all hosts, so that groups are read one after the other. */
     private static final long SMALL_SHARE = 64 << 10;
 
+    /** Its groups are listed for the SLIMIT, and then read one after the other. */
+    private static final String ONE_BY_ONE =
+            "SELECT difference(f), difference(g) FROM m GROUP BY h SLIMIT 1000";
+
     /** Host 5 has twenty times the rows of the others; g is in the third shard group alone. */
     private static FakeCluster cluster(long groupNs) {
         FakeCluster cluster = new FakeCluster(groupNs, 2, 50).create("db");
@@ -164,10 +168,7 @@ class ManyShardGroupsTest {
             String host = row % 10 == 0 ? "" : ",h=h" + row % 10;
             cluster.write("db", "m,d=d" + row / 10 % 20 + host + " f=1,g=2 " + row);
         }
-        assertThat(
-                        Answer.of(cluster, "SELECT difference(f), difference(g) FROM m GROUP BY h")
-                                .lines())
-                .hasSizeGreaterThanOrEqualTo(10);
+        assertThat(Answer.of(cluster, ONE_BY_ONE).lines()).hasSizeGreaterThanOrEqualTo(10);
         assertThat(cluster.rowsScanned())
                 .as("for each column: nine groups their own rows, the one without the tag all")
                 .isEqualTo(2 * (9 * 40 + 400));
@@ -179,9 +180,11 @@ class ManyShardGroupsTest {
         for (int row = 0; row < 3 * 11_000; row++) { // more in each shard than a short read takes
             cluster.write("db", "m,h=h" + row % 100 + " f=1,g=2 " + row / 11);
         }
-        String statement = "SELECT difference(f), difference(g) FROM m GROUP BY h";
-        assertThat(scans(cluster, statement)).isEqualTo(100 * 3 * 2);
-        assertThat(scans(cluster.elsewhere(), statement)).as("three windows").isEqualTo(3 * 3 * 2);
+        assertThat(scans(cluster, ONE_BY_ONE.replace(" SLIMIT 1000", "")))
+                .as("together")
+                .isEqualTo(3);
+        assertThat(scans(cluster, ONE_BY_ONE)).isEqualTo(100 * 3 * 2);
+        assertThat(scans(cluster.elsewhere(), ONE_BY_ONE)).as("three windows").isEqualTo(3 * 3 * 2);
     }
 
     @Test
@@ -194,7 +197,7 @@ class ManyShardGroupsTest {
                 cluster.write("db", line + ",g=2 " + (100 + row % 20));
             }
         }
-        String statement = "SELECT difference(f), difference(g) FROM m WHERE d != 'd1' GROUP BY h";
+        String statement = ONE_BY_ONE.replace("GROUP", "WHERE d != 'd1' GROUP");
         String expected = Answer.of(cluster, statement);
         assertThat(scans(cluster.elsewhere(), statement)).as("two windows").isEqualTo(2 * 2 * 2);
         assertThat(Answer.of(cluster, statement)).isEqualTo(expected);

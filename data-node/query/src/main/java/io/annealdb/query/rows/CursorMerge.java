@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /** The rows of some series, each in order of time, merged in a {@link RowOrder}. For one thread. */
-public final class CursorMerge implements OrderedRows {
+final class CursorMerge implements OrderedRows {
     private final List<SeriesCursor> series;
     private final RowOrder order;
     private final LoserTree next;
@@ -31,18 +31,16 @@ public final class CursorMerge implements OrderedRows {
         findHead();
     }
 
-    /** Of rows that are read already, each run for itself. */
-    public static CursorMerge of(List<SeriesColumns> runs, RowOrder order) {
-        return of(runs, order, false);
-    }
-
     /**
-     * @param ordered whether rows of one time stand in order of the runs: an answer's
+     * Of rows that are read already, each run for itself.
+     *
+     * @param firstPlace that of the first run, where rows of one time stand in order of the runs,
+     *     as those of an answer do; else 0
      */
-    static CursorMerge of(List<SeriesColumns> runs, RowOrder order, boolean ordered) {
+    static CursorMerge of(List<SeriesColumns> runs, RowOrder order, int firstPlace) {
         List<SeriesCursor> series = new ArrayList<>(runs.size());
         for (SeriesColumns run : runs) {
-            add(List.of(run).iterator(), ordered ? series.size() + 1 : 0, series);
+            add(List.of(run).iterator(), firstPlace == 0 ? 0 : firstPlace + series.size(), series);
         }
         return new CursorMerge(series, order);
     }

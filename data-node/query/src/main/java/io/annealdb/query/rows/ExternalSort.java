@@ -1,6 +1,7 @@
 package io.annealdb.query.rows;
 
-import com.google.common.collect.Lists;
+import com.google.common.collect.Iterators;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +12,10 @@ import java.util.List;
  * one thread.
  */
 final class ExternalSort {
-    /** So many chunks are read side by side; more are merged into fewer first. */
-    static final int CHUNKS_MAX = 64;
-
     private final RowOrder order;
     private final long rowsMax;
     private final QueryContext context;
-    private List<SpilledRows> chunks = new ArrayList<>();
+    private List<SpilledRuns> chunks = new ArrayList<>();
 
     /**
      * @param rowsMax how many rows will be looked at
@@ -29,60 +27,80 @@ final class ExternalSort {
     }
 
     void add(OrderedRows chunk) {
-        chunks.add(SpilledRows.of(chunk, rowsMax, context));
+        chunks.add(write(chunk));
     }
 
-    /** All that were added. */
-    OrderedRows rows() {
-        while (chunks.size() > CHUNKS_MAX) {
-            List<SpilledRows> all = chunks;
-            chunks = new ArrayList<>();
-            Lists.partition(all, CHUNKS_MAX).forEach(some -> add(new Merge(some)));
+    /** Rows of one run that follow one another stay together. */
+    private SpilledRuns write(OrderedRows rows) {
+        SpilledRuns.Writer out = new SpilledRuns.Writer(context);
+        for (long left = rowsMax; left > 0 && rows.head() != null; ) {
+            SeriesColumns run = rows.head().run();
+            int place = rows.head().place();
+            int from = rows.head().row();
+            int to = from;
+            do {
+                rows.advance();
+                to++;
+            } while (--left > 0 && isAt(rows.head(), run, to));
+            out.add(run, from, to, place);
         }
+        return out.end();
+    }
+
+    private static boolean isAt(SeriesCursor head, SeriesColumns run, int row) {
+        return head != null && head.run() == run && head.row() == row;
+    }
+
+    /** All that were added, from the first on each time. */
+    OrderedRows rows() {
+        chunks = SpilledRuns.fewer(chunks, some -> write(new Merge(some)));
         return new Merge(chunks);
     }
 
     private final class Merge implements OrderedRows {
-        private final OrderedRows[] readers;
+        private final List<SpilledRuns.Reader> readers;
+        private final SeriesCursor[] heads;
         private final LoserTree next;
-        private SeriesCursor head;
 
-        Merge(List<SpilledRows> some) {
-            readers = new OrderedRows[some.size()];
-            long[] first = new long[readers.length];
-            for (int chunk = 0; chunk < readers.length; chunk++) {
-                readers[chunk] = some.get(chunk).read(context.room().spill(), chunk);
-                first[chunk] = key(chunk);
+        Merge(List<SpilledRuns> some) {
+            readers = some.stream().map(SpilledRuns::reader).toList();
+            heads = new SeriesCursor[readers.size()];
+            long[] first = new long[heads.length];
+            for (int chunk = 0; chunk < heads.length; chunk++) {
+                first[chunk] = advance(chunk);
             }
             next = LoserTree.of(first, this::isBefore);
-            findHead();
         }
 
-        private long key(int chunk) {
-            SeriesCursor at = readers[chunk].head();
-            return at == null ? LoserTree.END : order.key(at.time());
-        }
-
-        private boolean isBefore(int chunk, int other) {
-            int comparison = order.compareAtOneTime(readers[chunk].head(), readers[other].head());
-            return comparison == 0 ? chunk < other : comparison < 0;
-        }
-
-        private void findHead() {
-            head = next.winner() < 0 ? null : readers[next.winner()].head();
-        }
-
-        @Override
-        public SeriesCursor head() {
-            return head;
+        /** To the next row of a chunk; returns its key. */
+        private long advance(int chunk) {
+            if (heads[chunk] == null || !heads[chunk].advance()) {
+                SpilledRuns.Reader reader = readers.get(chunk);
+                if (!reader.advance()) {
+                    return LoserTree.END;
+                }
+                heads[chunk] =
+                        new SeriesCursor(Iterators.singletonIterator(reader.run()), reader.place());
+                heads[chunk].number(chunk);
+                heads[chunk].advance();
+            }
+            return order.key(heads[chunk].time());
         }
 
         @Override
         public void advance() {
-            int chunk = next.winner();
-            readers[chunk].advance();
-            next.advance(key(chunk));
-            findHead();
+            next.advance(advance(next.winner()));
+        }
+
+        private boolean isBefore(int chunk, int other) {
+            int comparison = order.compareAtOneTime(heads[chunk], heads[other]);
+            return comparison == 0 ? chunk < other : comparison < 0;
+        }
+
+        @Override
+        public SeriesCursor head() {
+            int winner = next.winner();
+            return winner < 0 ? null : heads[winner];
         }
     }
 }

@@ -3,7 +3,6 @@ package io.annealdb.query.rows;
 import io.annealdb.query.exec.GroupKey;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * The groups whose LIMIT is reached, while shard groups are read in the answer's order of time:
@@ -52,9 +51,9 @@ final class FilledGroups {
         }
     }
 
-    /** Forgets the groups of which no more rows are taken anyway. */
-    void retain(Predicate<GroupKey> read) {
-        groups.keySet().removeIf(read.negate());
+    /** Frees its memory; rows that are not shown may be taken from here on. */
+    void clear() {
+        groups.clear();
     }
 
     long heapBytes() {

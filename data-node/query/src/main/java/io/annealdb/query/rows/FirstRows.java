@@ -23,7 +23,7 @@ record FirstRows(RowOrder order, long rowsMax) {
      */
     int[] counts(List<SeriesColumns> runs, boolean ordered) {
         Map<SeriesColumns, Integer> shown = new IdentityHashMap<>();
-        OrderedRows merged = CursorMerge.of(runs, order, ordered);
+        OrderedRows merged = CursorMerge.of(runs, order, ordered ? 1 : 0);
         for (long row = 0; row < rowsMax && merged.head() != null; row++) {
             shown.merge(merged.head().run(), 1, Integer::sum);
             merged.advance();

@@ -29,9 +29,14 @@ final class GatheredRuns {
         this.counted = new HeldBytes(context::hold);
     }
 
+    /** What a run takes while it is merged. */
+    static long heapBytes(SeriesColumns run) {
+        return MERGED_BYTES + run.heapBytes();
+    }
+
     void add(SeriesColumns run) {
         runs.add(run);
-        bytes += MERGED_BYTES + run.heapBytes();
+        bytes += heapBytes(run);
     }
 
     /** Puts others in the place of those from an index on. */
@@ -41,7 +46,7 @@ final class GatheredRuns {
         after.clear();
         bytes = 0;
         runs.addAll(others);
-        runs.forEach(run -> bytes += MERGED_BYTES + run.heapBytes());
+        runs.forEach(run -> bytes += heapBytes(run));
         counted.release();
     }
 

@@ -197,7 +197,7 @@ public final class MeasurementRead {
     }
 
     /** Whether the rows are a subquery's answer. */
-    boolean ofSubquery() {
+    public boolean ofSubquery() {
         return found.subquery();
     }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs that are held, one behind another in a few arrays: as objects, each collection of garbage
+ * Runs that are held, one after another in a few arrays: as objects, each collection of garbage
  * would copy hundreds of thousands of them. For one thread.
  *
  * <pre>
@@ -22,6 +22,9 @@ final class PackedRuns {
     private static final int ROWS_AT = Integer.BYTES;
     private static final int TEXTS_AT = 3 * Integer.BYTES;
     private static final int NO_TEXTS = -1;
+
+    /** What an array takes beside its bytes. */
+    private static final int TEXT_BYTES = 24;
 
     private final StoredColumns columns;
     private final List<ByteBuffer> chunks = new ArrayList<>();
@@ -106,7 +109,7 @@ final class PackedRuns {
         byte[][][] fields = texts(place);
         for (int field = 0; fields != null && field < fields.length; field++) {
             for (int i = 0; fields[field] != null && i < fields[field].length; i++) {
-                bytes += fields[field][i].length;
+                bytes += fields[field][i] == null ? 0 : TEXT_BYTES + fields[field][i].length;
             }
         }
         return bytes;

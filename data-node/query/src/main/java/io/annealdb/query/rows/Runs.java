@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Parts of runs, and runs in other forms. */
-public final class Runs {
+final class Runs {
     private Runs() {}
 
     /** The first rows of a run, without the texts of the others. */
@@ -105,15 +105,15 @@ public final class Runs {
     /**
      * The same rows column by column.
      *
-     * @param types of the columns wanted; those that conditions need stand behind them
+     * @param types of the columns wanted; those that conditions need stand after them
      */
-    public static List<SeriesColumns> byColumn(List<StoredRun> runs, FieldType[] types) {
+    static List<SeriesColumns> byColumn(List<StoredRun> runs, FieldType[] types) {
         List<SeriesColumns> columns = new ArrayList<>(runs.size());
         runs.forEach(run -> columns.add(byColumn(run, types)));
         return columns;
     }
 
-    private static SeriesColumns byColumn(StoredRun run, FieldType[] types) {
+    static SeriesColumns byColumn(StoredRun run, FieldType[] types) {
         int rows = run.times().length;
         Column[] columns = new Column[types.length];
         for (int field = 0; field < columns.length; field++) {

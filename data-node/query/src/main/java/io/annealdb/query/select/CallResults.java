@@ -26,7 +26,7 @@ import java.util.function.Function;
 final class CallResults {
     private final BoundSelect bound;
     private final Function<Aggregate, CallPoints> totals;
-    private final GroupValues.Rows stored;
+    private final GroupValues.Points stored;
     private final QueryContext context;
 
     /**
@@ -36,7 +36,7 @@ final class CallResults {
     CallResults(
             BoundSelect bound,
             Function<Aggregate, CallPoints> totals,
-            GroupValues.Rows stored,
+            GroupValues.Points stored,
             QueryContext context) {
         this.bound = bound;
         this.totals = totals;
@@ -86,9 +86,7 @@ final class CallResults {
             return of(call);
         }
         ColumnRef column = (ColumnRef) input;
-        return column.field()
-                ? new StoredPoints(bound.select(), stored.with(column), lookback)
-                : Collections.emptyIterator();
+        return column.field() ? stored.of(column, lookback) : Collections.emptyIterator();
     }
 
     /**

@@ -83,7 +83,7 @@ final class CallSelect extends SelectRun {
                             .orElse(null);
         }
         stored = fetched == null ? null : GroupValues.together(bound, fetched, context);
-        return stored != null ? stored.keys(this::groupByGroup) : groupByGroup();
+        return stored != null ? stored.keys() : groupByGroup();
     }
 
     /** The groups, where no scan has the stored values of all. */
@@ -113,8 +113,10 @@ final class CallSelect extends SelectRun {
     }
 
     private SeriesGroups listGroups() {
-        List<MeasurementRead> read = fetched == null ? MeasurementRead.together(reads) : fetched;
         boolean once = bound.calls().size() == 1 && readsStored(bound.calls().get(0));
+        // Of several calls each has scans of its own, which rows fetched for all do not serve.
+        List<MeasurementRead> read =
+                once && fetched != null ? fetched : MeasurementRead.together(reads);
         return once && !limitsSeries()
                 ? SeriesGroups.readOnce(read, bound, shards, context)
                 : new SeriesGroups(read, bound, shards, context);
@@ -305,9 +307,9 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        GroupValues.Rows rows = stored == null ? null : stored.rows(group, ofGroup);
+        GroupValues.Points points = stored == null ? null : stored.points(group, ofGroup);
         return new AggregateRows(
-                bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
+                bound, new CallResults(bound, results(group, ofGroup), points, ofGroup));
     }
 
     @Override

@@ -4,30 +4,29 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.StoredRun;
+import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.rows.CursorMerge;
+import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
+import io.annealdb.query.rows.HeadForm;
 import io.annealdb.query.rows.MeasurementRead;
-import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowOrder;
-import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.TimeBatches;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The values that transformations work on as they are stored, group by group: of all groups by one
@@ -35,11 +34,14 @@ import java.util.function.Supplier;
  */
 final class GroupValues {
     private final BoundSelect bound;
+    private final List<ColumnRef> fields; // in the order in which one scan has them
     private final Map<ColumnRef, GroupWindows> windows; // empty where one scan reads all groups
-    private final GroupHeads heads; // null where each is read for itself
+    private final SortedGroups heads; // null where each is read for itself
 
-    private GroupValues(BoundSelect bound, Map<ColumnRef, GroupWindows> windows, GroupHeads heads) {
+    private GroupValues(
+            BoundSelect bound, Map<ColumnRef, GroupWindows> windows, SortedGroups heads) {
         this.bound = bound;
+        this.fields = fields(bound);
         this.windows = windows;
         this.heads = heads;
     }
@@ -75,17 +77,17 @@ final class GroupValues {
      */
     static Optional<List<MeasurementRead>> oneScan(
             BoundSelect bound, List<MeasurementRead> reads, boolean groupsAscend) {
-        Set<ColumnRef> columns = bound.aggregates().isEmpty() ? columns(bound) : Set.of();
+        List<ColumnRef> fields = bound.aggregates().isEmpty() ? fields(bound) : List.of();
         boolean possible =
-                columns.size() == 1
+                !fields.isEmpty()
                         && !isOneStream(bound, reads)
                         && groupsAscend == bound.select().ascending()
-                        && Iterables.all(reads, MeasurementRead::rereadable);
+                        && (Iterables.all(reads, MeasurementRead::rereadable)
+                                || Iterables.all(reads, MeasurementRead::ofSubquery));
         if (!possible) {
             return Optional.empty();
         }
-        List<ColumnReader.Wanted> wanted =
-                List.of(ColumnReader.Wanted.of(columns.iterator().next()));
+        List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
         List<MeasurementRead> wanting = Each.map(reads, read -> read.wanting(wanted));
         return Optional.of(MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)));
     }
@@ -97,17 +99,17 @@ final class GroupValues {
      */
     static GroupValues together(
             BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
-        GroupHeads heads =
-                new GroupHeads(
-                        reads,
-                        bound,
+        HeadForm form =
+                new HeadForm(
                         null,
-                        null,
-                        new FieldType[] {columns(bound).iterator().next().type()},
+                        fields(bound).stream().map(ColumnRef::type).toArray(FieldType[]::new),
                         RowOrder.byTime(bound.select().ascending()),
                         Long.MAX_VALUE,
-                        context);
-        return heads.read() ? new GroupValues(bound, Map.of(), heads) : null;
+                        Iterables.all(reads, MeasurementRead::ofSubquery));
+        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), null, form, context)
+                .read()
+                .map(heads -> new GroupValues(bound, Map.of(), heads))
+                .orElse(null);
     }
 
     /** Whether there is one group, in one source at most: it gains nothing from being held. */
@@ -116,9 +118,13 @@ final class GroupValues {
     }
 
     private static Set<ColumnRef> columns(BoundSelect bound) {
-        Set<ColumnRef> columns = new HashSet<>();
+        Set<ColumnRef> columns = new LinkedHashSet<>();
         bound.calls().forEach(call -> gather(call, columns));
         return columns;
+    }
+
+    private static List<ColumnRef> fields(BoundSelect bound) {
+        return Each.filter(List.copyOf(columns(bound)), ColumnRef::field);
     }
 
     private static void gather(CallInput input, Set<ColumnRef> columns) {
@@ -129,30 +135,29 @@ final class GroupValues {
         }
     }
 
-    /**
-     * Those that have values, in order; only if all are read by one scan.
-     *
-     * @param oneByOne as {@link GroupHeads#orElse} has it
-     */
-    Iterator<GroupKey> keys(Supplier<Iterator<GroupKey>> oneByOne) {
-        return heads.orElse(oneByOne);
+    /** Those that have values, in order; only if all are read by one scan. */
+    Iterator<GroupKey> keys() {
+        return heads;
     }
 
-    /** The rows of the group that was given last. */
-    Rows rows(GroupKey group, QueryContext ofGroup) {
-        RowOrder order = RowOrder.byTime(bound.select().ascending());
+    /** The values of the group that was given last. */
+    Points points(GroupKey group, QueryContext ofGroup) {
+        CompiledSelect select = bound.select();
         if (heads != null) {
-            List<StoredRun> runs = heads.runs();
-            return column ->
-                    CursorMerge.of(Runs.byColumn(runs, new FieldType[] {column.type()}), order);
+            return (field, lookback) ->
+                    new StoredPoints(select, heads.rows(), fields.indexOf(field), lookback);
         }
-        return column ->
-                TimeBatches.of(windows.get(column).parts(group), order, Long.MAX_VALUE, ofGroup);
+        RowOrder order = RowOrder.byTime(select.ascending());
+        return (field, lookback) -> {
+            List<SeriesGroups.Part> parts = windows.get(field).parts(group);
+            return new StoredPoints(
+                    select, TimeBatches.of(parts, order, Long.MAX_VALUE, ofGroup), 0, lookback);
+        };
     }
 
-    /** The rows of one group. */
-    interface Rows {
-        /** In the statement's order of time, with a field as their first column. */
-        OrderedRows with(ColumnRef field);
+    /** The values of one group. */
+    interface Points {
+        /** As {@link StoredPoints} has them. */
+        Iterator<CallPoint> of(ColumnRef field, long lookback);
     }
 }

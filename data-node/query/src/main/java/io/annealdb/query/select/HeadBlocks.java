@@ -4,34 +4,29 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.StoredRun;
-import io.annealdb.query.exec.GroupKey;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
 /**
  * The series of an answer with few rows of each, as many at a time as are worth a piece of work.
- * They end where groups begin to be read one by one.
  */
 final class HeadBlocks implements Iterator<SeriesBlock> {
-    private final Iterator<GroupKey> groups;
-    private final StoredGroups stored;
+    private final Iterator<List<StoredRun>> groups;
     private final Function<List<StoredRun>, RowBlock> merge;
     private final SeriesBlockBuilder block;
     private final QueryContext context;
 
     /**
-     * @param groups those of {@code stored}
+     * @param groups the runs of each
      * @param merge gives the rows of several runs in their order
      */
     HeadBlocks(
-            Iterator<GroupKey> groups,
-            StoredGroups stored,
+            Iterator<List<StoredRun>> groups,
             Function<List<StoredRun>, RowBlock> merge,
             SeriesBlockBuilder block,
             QueryContext context) {
         this.groups = groups;
-        this.stored = stored;
         this.merge = merge;
         this.block = block;
         this.context = context;
@@ -39,7 +34,7 @@ final class HeadBlocks implements Iterator<SeriesBlock> {
 
     @Override
     public boolean hasNext() {
-        return groups.hasNext() && stored.heads().isPresent();
+        return groups.hasNext();
     }
 
     @Override
@@ -47,8 +42,7 @@ final class HeadBlocks implements Iterator<SeriesBlock> {
         context.checkCancelled();
         block.begin();
         do {
-            groups.next();
-            List<StoredRun> group = stored.heads().orElseThrow().runs();
+            List<StoredRun> group = groups.next();
             if (group.size() == 1) {
                 block.add(group.get(0));
             } else {

@@ -1,6 +1,9 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.StoredColumns;
@@ -9,25 +12,24 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.rows.CursorMerge;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
+import io.annealdb.query.rows.HeadForm;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
-import io.annealdb.query.rows.Runs;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.TimeBatches;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The groups of a {@link StoredSelect} in some sources, and the rows of each: out of one scan where
- * groups have few rows, else read group by group. For one thread.
+ * groups have few rows or come from a subquery, else read group by group. For one thread.
  */
 final class StoredGroups {
     private final BoundSelect bound;
@@ -36,7 +38,9 @@ final class StoredGroups {
     private final long rowsMax;
     private final QueryContext context;
     private GroupWindows members; // where groups are read one by one; else null
-    private GroupHeads heads; // where few rows of each group are needed; else null
+    private HeadForm form; // once it has begun
+    private SortedGroups heads; // where one scan has read all; else null
+    private PeekingIterator<GroupKey> keys; // of those
 
     StoredGroups(BoundSelect bound, QueryContext context) {
         this.bound = bound;
@@ -65,8 +69,10 @@ final class StoredGroups {
             StoredColumns plain,
             OpenShards shards) {
         Set<GroupKey> wanted = listed == null ? null : listed.keys();
-        heads = headsOf(reads, wanted, several, plain).filter(GroupHeads::read).orElse(null);
-        return headsOrElse(() -> oneByOne(reads, listed, shards));
+        return headsOf(reads, wanted, several, plain)
+                .flatMap(GroupHeads::read)
+                .map(this::together)
+                .orElseGet(() -> oneByOne(reads, listed, shards));
     }
 
     /**
@@ -77,15 +83,15 @@ final class StoredGroups {
      */
     Iterator<GroupKey> beginInBatches(
             List<MeasurementRead> reads, StoredColumns plain, OpenShards shards) {
-        Optional<GroupHeads> first = headsOf(reads, null, true, plain);
-        first.ifPresent(some -> some.readInBatches(new RowFetch(shards, context)));
-        heads = first.filter(GroupHeads::read).orElse(null);
-        return headsOrElse(
-                () -> oneByOne(new RowFetch(shards, context).of(reads, rowsMax), null, shards));
-    }
-
-    private Iterator<GroupKey> headsOrElse(Supplier<Iterator<GroupKey>> oneByOne) {
-        return heads == null ? oneByOne.get() : heads.orElse(oneByOne);
+        return headsOf(reads, null, true, plain)
+                .flatMap(some -> some.inBatches(new RowFetch(shards, context)).read())
+                .map(this::together)
+                .orElseGet(
+                        () ->
+                                oneByOne(
+                                        new RowFetch(shards, context).of(reads, rowsMax),
+                                        null,
+                                        shards));
     }
 
     /** Empty where the rows of all groups cannot come out of one scan. */
@@ -94,18 +100,28 @@ final class StoredGroups {
             Set<GroupKey> wanted,
             boolean several,
             StoredColumns plain) {
+        boolean ofSubqueries = Iterables.all(reads, MeasurementRead::ofSubquery);
+        form = new HeadForm(plain, fieldTypes, order, rowsMax, ofSubqueries);
         // Rows that are read together have one type a column.
         boolean oneType = !Iterables.any(bound.columns(), ColumnRef::asStored);
-        return oneType && readTogether(reads, several)
-                ? Optional.of(
-                        new GroupHeads(
-                                reads, bound, wanted, plain, fieldTypes, order, rowsMax, context))
+        boolean together =
+                ofSubqueries
+                        ? wanted == null && (!bound.dimensions().isEmpty() || several)
+                        : readTogether(reads, several);
+        List<String> tags = SeriesGroups.sortedDimensions(bound);
+        return oneType && together
+                ? Optional.of(new GroupHeads(reads, tags, wanted, form, context))
                 : Optional.empty();
+    }
+
+    private Iterator<GroupKey> together(SortedGroups all) {
+        heads = all;
+        keys = Iterators.peekingIterator(all);
+        return keys;
     }
 
     private Iterator<GroupKey> oneByOne(
             List<MeasurementRead> reads, SeriesGroups listed, OpenShards shards) {
-        heads = null;
         SeriesGroups all =
                 listed != null ? listed : SeriesGroups.readOnce(reads, bound, shards, context);
         List<GroupKey> inOrder = all.inOrder(bound.select().ascending());
@@ -114,8 +130,9 @@ final class StoredGroups {
     }
 
     /**
-     * Whether the rows of all groups may come out of one scan: not those of a single group, which
-     * are merged as they come, unless few are wanted; and not if each group's scan would end early.
+     * Whether the stored rows of all groups may come out of one scan: not those of a single group,
+     * which are merged as they come, unless few are wanted; and not if each group's scan would end
+     * early.
      */
     private boolean readTogether(List<MeasurementRead> reads, boolean several) {
         return rowsMax == Long.MAX_VALUE
@@ -124,19 +141,38 @@ final class StoredGroups {
                 : Iterables.all(reads, MeasurementRead::shardsCanLimit);
     }
 
-    /** Empty from the first group on that is read by itself. */
-    Optional<GroupHeads> heads() {
-        return Optional.ofNullable(heads);
+    /**
+     * The runs of each group, which it takes from those that {@link #begin} returned, up to the
+     * first that has more rows than so many. Empty unless all groups come out of one scan.
+     */
+    Optional<Iterator<List<StoredRun>>> smallGroups(long rowsOfGroupMax) {
+        if (heads == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new AbstractIterator<>() {
+                    @Override
+                    protected List<StoredRun> computeNext() {
+                        if (!keys.hasNext()) {
+                            return endOfData();
+                        }
+                        keys.peek();
+                        Optional<List<StoredRun>> runs = heads.runs(rowsOfGroupMax);
+                        runs.ifPresent(taken -> keys.next());
+                        return runs.orElseGet(this::endOfData);
+                    }
+                });
     }
 
     /** The rows of the group that was given last. */
     OrderedRows rows(GroupKey group, QueryContext ofGroup) {
         return heads != null
-                ? merged(heads.runs())
+                ? heads.rows()
                 : TimeBatches.of(members.parts(group), order, rowsMax, ofGroup);
     }
 
+    /** The rows of some runs of a group. */
     OrderedRows merged(List<StoredRun> runs) {
-        return CursorMerge.of(Runs.byColumn(runs, fieldTypes), order);
+        return form.merge(runs);
     }
 }

@@ -11,15 +11,18 @@ import java.util.NoSuchElementException;
 /** The values of one field in one group as they are stored, in the statement's order of time. */
 final class StoredPoints implements Iterator<CallPoint> {
     private final OrderedRows rows;
+    private final int column;
     private final long min;
     private final long max;
 
     /**
-     * @param rows of the group, the field as their first column
+     * @param rows of the group; those without the field give points without a value
+     * @param column which of theirs the field is
      * @param lookback ns before the statement's range that count too
      */
-    StoredPoints(CompiledSelect select, OrderedRows rows, long lookback) {
+    StoredPoints(CompiledSelect select, OrderedRows rows, int column, long lookback) {
         this.rows = rows;
+        this.column = column;
         // Buckets of a subquery begin before the range that they are of.
         boolean all = lookback == select.lookback();
         this.min = all ? Long.MIN_VALUE : select.minTime(lookback);
@@ -45,7 +48,7 @@ final class StoredPoints implements Iterator<CallPoint> {
         }
         SeriesCursor at = rows.head();
         CallPoint point =
-                new CallPoint(at.time(), Values.of(at.run().columns()[0], at.row()), null);
+                new CallPoint(at.time(), Values.of(at.run().columns()[column], at.row()), null);
         rows.advance();
         return point;
     }

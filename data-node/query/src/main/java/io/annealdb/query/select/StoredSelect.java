@@ -145,15 +145,10 @@ final class StoredSelect extends SelectRun {
         if (reads.size() != 1 || begun() || plain == null || bound.select().rowOffset() > 0) {
             return Optional.empty();
         }
-        Iterator<GroupKey> groups = groups();
+        groups();
         SeriesBlockBuilder block = blockOf(reads.get(0).measurement());
-        return stored.heads()
-                .filter(heads -> isFew(rowsMax) || isFew(heads.longest()))
-                .map(heads -> new HeadBlocks(groups, stored, this::merged, block, context));
-    }
-
-    private static boolean isFew(long rows) {
-        return rows <= ROWS_AT_ONCE_MAX;
+        return stored.smallGroups(rowsMax <= ROWS_AT_ONCE_MAX ? Long.MAX_VALUE : ROWS_AT_ONCE_MAX)
+                .map(groups -> new HeadBlocks(groups, this::merged, block, context));
     }
 
     private RowBlock merged(List<StoredRun> runs) {

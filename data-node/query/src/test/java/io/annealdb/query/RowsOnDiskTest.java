@@ -83,14 +83,29 @@ class RowsOnDiskTest {
         assertThat(expected).contains(" | ");
         // The smaller share makes more chunks than are merged at once.
         for (long share : new long[] {BYTES_MAX / 2, 20_000}) {
-            assertThat(answer(statement, share, QueryLimits.NONE)).isEqualTo(expected);
+            assertThat(answer(CLUSTER, statement, share, QueryLimits.NONE)).isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM m GROUP BY h",
+                "SELECT sum(d) FROM (SELECT difference(f) AS d FROM m GROUP BY h)"
+            })
+    void groupsOfManyRowsThatAreTooManyToBeListedAreSortedOnDisk(String statement) {
+        FakeCluster cluster = new FakeCluster(10_000, 1, 100).create("db");
+        for (int row = 0; row < 20 * PODS; row++) {
+            cluster.write("db", "m,h=h" + row % PODS + " f=" + row % 13 + " " + row / PODS);
+        }
+        assertThat(answer(cluster, statement, BYTES_MAX / 2, QueryLimits.NONE))
+                .isEqualTo(Answer.of(cluster, statement));
     }
 
     @Test
     void rowsThatALimitOfPointsCountsAreReadOnce() {
         QueryLimits exactly = new QueryLimits(500 * HOSTS, 0, 0);
-        assertThat(answer("SELECT f FROM m WHERE h != 'h0'", BYTES_MAX / 2, exactly))
+        assertThat(answer(CLUSTER, "SELECT f FROM m WHERE h != 'h0'", BYTES_MAX / 2, exactly))
                 .isEqualTo(Answer.of(CLUSTER, "SELECT f FROM m WHERE h != 'h0'"));
     }
 
@@ -106,13 +121,13 @@ class RowsOnDiskTest {
         assertThat(cluster.allClosed()).isTrue();
     }
 
-    private String answer(String statement, long share, QueryLimits limits) {
+    private String answer(FakeCluster cluster, String statement, long share, QueryLimits limits) {
         QueryMemory little = new QueryMemory(BYTES_MAX, share, new SpillFolder(folder, 0));
         String answer;
         try (QueryMemory.Room room = little.enter()) {
             QueryContext context =
                     new QueryContext("db", null, Answer.NOW, limits, () -> false, room, note -> {});
-            answer = Answer.of(CLUSTER, statement, context);
+            answer = Answer.of(cluster, statement, context);
         }
         assertThatCode(() -> little.enter().take(BYTES_MAX)).doesNotThrowAnyException();
         return answer;

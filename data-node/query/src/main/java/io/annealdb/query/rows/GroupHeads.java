@@ -37,12 +37,14 @@ public final class GroupHeads {
     private final Function<SeriesKey, GroupKey> groupOf;
     private final Set<GroupKey> wanted;
     private final HeadForm form;
-    private final boolean rereadable;
     private final QueryContext context;
     private final List<SpilledRuns> spilled = new ArrayList<>();
 
     /** Null unless a measurement is read only until it has its rows. */
     private RowFetch inBatches;
+
+    /** Whether it ends where series have many rows. */
+    private boolean givesUp;
 
     private long bytesMax;
     private HeldHeads held;
@@ -70,7 +72,6 @@ public final class GroupHeads {
         this.groupOf = GroupKey.by(tags);
         this.wanted = wanted;
         this.form = form;
-        this.rereadable = Iterables.all(reads, MeasurementRead::rereadable);
         this.bytesMax = context.room().share() / (form.ordered() ? SUBQUERY_SHARE : 1);
         this.context = context.part();
         this.held = new HeldHeads(form);
@@ -93,6 +94,16 @@ public final class GroupHeads {
      * @return empty if they have many rows, and are better read one by one
      */
     public Optional<SortedGroups> read() {
+        givesUp = Iterables.all(reads, MeasurementRead::rereadable);
+        return readGroups();
+    }
+
+    /** The same however many rows they have: for groups that are too many to be listed. */
+    public SortedGroups readAll() {
+        return readGroups().orElseThrow();
+    }
+
+    private Optional<SortedGroups> readGroups() {
         for (MeasurementRead read : reads) {
             if (!takeAll(read)) {
                 context.room().close();
@@ -168,7 +179,7 @@ public final class GroupHeads {
             take(run);
             runsSeen++;
             rowsSeen += Math.min(form.rowsMax(), run.size());
-            if (rereadable && hasTooManyRows()) {
+            if (givesUp && hasTooManyRows()) {
                 return false;
             }
             if (isFull()) {

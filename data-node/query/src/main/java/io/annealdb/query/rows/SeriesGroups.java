@@ -176,6 +176,21 @@ public final class SeriesGroups {
         return one;
     }
 
+    /** Lists groups; empty, with nothing held, if they are too many for that. */
+    public static Optional<SeriesGroups> ifFew(
+            Function<QueryContext, SeriesGroups> listing, QueryContext context) {
+        QueryContext attempt = context.part();
+        try {
+            return Optional.of(listing.apply(attempt));
+        } catch (QueryException e) {
+            attempt.room().close();
+            if (!e.isTooCostly()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** An offset without a limit leaves nothing, as in InfluxDB. */
     private static long endOfSlice(CompiledSelect select) {
         long first = select.seriesOffset();

@@ -15,8 +15,8 @@
  * </pre>
  *
  * Read {@link MeasurementRead} first, then {@link MergedSeries}. A group's rows are streamed, or
- * gathered where it has many series: all at once if memory has room, else in TimeSlices. {@link
- * TimeBatches} bounds the streams that are open at once; {@link GroupWindows} fetches several
- * groups from other nodes in one call.
+ * gathered where it has many series: all at once if memory has room, else in TimeSlices, and
+ * through an ExternalSort where they cannot be sliced. {@link TimeBatches} bounds the streams that
+ * are open at once; {@link GroupWindows} fetches several groups from other nodes in one call.
  */
 package io.annealdb.query.rows;

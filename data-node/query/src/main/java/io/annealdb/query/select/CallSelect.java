@@ -82,18 +82,33 @@ final class CallSelect extends SelectRun {
                             .map(some -> new RowFetch(shards, context).of(some, Long.MAX_VALUE))
                             .orElse(null);
         }
-        stored = fetched == null ? null : GroupValues.together(bound, fetched, context);
-        return stored != null ? stored.keys() : groupByGroup();
+        return fetched == null ? groupByGroup() : ofStoredValues();
     }
 
-    /** The groups, where no scan has the stored values of all. */
+    /** The groups of transformations: by one scan, unless they are few and have many values. */
+    private Iterator<GroupKey> ofStoredValues() {
+        stored = GroupValues.together(bound, fetched, context);
+        if (stored != null) {
+            return stored.keys();
+        }
+        Optional<SeriesGroups> few = SeriesGroups.ifFew(this::listGroups, context);
+        if (few.isEmpty()) {
+            stored = GroupValues.allTogether(bound, fetched, context);
+            return stored.keys();
+        }
+        List<GroupKey> inOrder = few.get().inOrder(groupsAscend());
+        stored = GroupValues.of(bound, few.get(), inOrder, context);
+        return inOrder.iterator();
+    }
+
+    /** The groups, where no scan can read the stored values of all. */
     private Iterator<GroupKey> groupByGroup() {
         boolean storedValues = Iterables.any(bound.calls(), CallSelect::readsStored);
         boolean listed =
                 storedValues
                         || limitsSeries()
                         || Iterables.all(bound.calls(), call -> call.column().tag());
-        SeriesGroups all = listed ? listGroups() : null;
+        SeriesGroups all = listed ? listGroups(context) : null;
         List<GroupKey> inOrder = listed ? all.inOrder(groupsAscend()) : List.of();
         stored = storedValues ? GroupValues.of(bound, all, inOrder, context) : null;
         BoundSelect whole = bound;
@@ -112,14 +127,14 @@ final class CallSelect extends SelectRun {
         return listed ? inOrder.iterator() : totals.keys();
     }
 
-    private SeriesGroups listGroups() {
+    private SeriesGroups listGroups(QueryContext held) {
         boolean once = bound.calls().size() == 1 && readsStored(bound.calls().get(0));
         // Of several calls each has scans of its own, which rows fetched for all do not serve.
         List<MeasurementRead> read =
                 once && fetched != null ? fetched : MeasurementRead.together(reads);
         return once && !limitsSeries()
-                ? SeriesGroups.readOnce(read, bound, shards, context)
-                : new SeriesGroups(read, bound, shards, context);
+                ? SeriesGroups.readOnce(read, bound, shards, held)
+                : new SeriesGroups(read, bound, shards, held);
     }
 
     /** What is read of stored values, if one scan can do that for all groups. */

@@ -99,6 +99,20 @@ final class GroupValues {
      */
     static GroupValues together(
             BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
+        return scan(bound, reads, context)
+                .read()
+                .map(heads -> new GroupValues(bound, Map.of(), heads))
+                .orElse(null);
+    }
+
+    /** The same however many values they have. */
+    static GroupValues allTogether(
+            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
+        return new GroupValues(bound, Map.of(), scan(bound, reads, context).readAll());
+    }
+
+    private static GroupHeads scan(
+            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
         HeadForm form =
                 new HeadForm(
                         null,
@@ -106,10 +120,7 @@ final class GroupValues {
                         RowOrder.byTime(bound.select().ascending()),
                         Long.MAX_VALUE,
                         Iterables.all(reads, MeasurementRead::ofSubquery));
-        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), null, form, context)
-                .read()
-                .map(heads -> new GroupValues(bound, Map.of(), heads))
-                .orElse(null);
+        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), null, form, context);
     }
 
     /** Whether there is one group, in one source at most: it gains nothing from being held. */

@@ -69,10 +69,17 @@ final class StoredGroups {
             StoredColumns plain,
             OpenShards shards) {
         Set<GroupKey> wanted = listed == null ? null : listed.keys();
-        return headsOf(reads, wanted, several, plain)
-                .flatMap(GroupHeads::read)
-                .map(this::together)
-                .orElseGet(() -> oneByOne(reads, listed, shards));
+        Optional<GroupHeads> scan = headsOf(reads, wanted, several, plain);
+        Optional<SortedGroups> all = scan.flatMap(GroupHeads::read);
+        if (all.isPresent()) {
+            return together(all.get());
+        }
+        if (listed != null || scan.isEmpty()) {
+            return oneByOne(listed != null ? listed : list(reads, shards, context));
+        }
+        return SeriesGroups.ifFew(held -> list(reads, shards, held), context)
+                .map(this::oneByOne)
+                .orElseGet(() -> together(heads(reads, null).readAll()));
     }
 
     /**
@@ -89,9 +96,10 @@ final class StoredGroups {
                 .orElseGet(
                         () ->
                                 oneByOne(
-                                        new RowFetch(shards, context).of(reads, rowsMax),
-                                        null,
-                                        shards));
+                                        list(
+                                                new RowFetch(shards, context).of(reads, rowsMax),
+                                                shards,
+                                                context)));
     }
 
     /** Empty where the rows of all groups cannot come out of one scan. */
@@ -108,10 +116,11 @@ final class StoredGroups {
                 ofSubqueries
                         ? wanted == null && (!bound.dimensions().isEmpty() || several)
                         : readTogether(reads, several);
-        List<String> tags = SeriesGroups.sortedDimensions(bound);
-        return oneType && together
-                ? Optional.of(new GroupHeads(reads, tags, wanted, form, context))
-                : Optional.empty();
+        return oneType && together ? Optional.of(heads(reads, wanted)) : Optional.empty();
+    }
+
+    private GroupHeads heads(List<MeasurementRead> reads, Set<GroupKey> wanted) {
+        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), wanted, form, context);
     }
 
     private Iterator<GroupKey> together(SortedGroups all) {
@@ -120,10 +129,11 @@ final class StoredGroups {
         return keys;
     }
 
-    private Iterator<GroupKey> oneByOne(
-            List<MeasurementRead> reads, SeriesGroups listed, OpenShards shards) {
-        SeriesGroups all =
-                listed != null ? listed : SeriesGroups.readOnce(reads, bound, shards, context);
+    private SeriesGroups list(List<MeasurementRead> reads, OpenShards shards, QueryContext held) {
+        return SeriesGroups.readOnce(reads, bound, shards, held);
+    }
+
+    private Iterator<GroupKey> oneByOne(SeriesGroups all) {
         List<GroupKey> inOrder = all.inOrder(bound.select().ascending());
         members = new GroupWindows(all, inOrder, read -> read, rowsMax, 1, context);
         return inOrder.iterator();

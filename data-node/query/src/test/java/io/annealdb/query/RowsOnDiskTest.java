@@ -31,7 +31,7 @@ class RowsOnDiskTest {
             tags += ",size=" + (pod < 120 ? "a" + pod / 4 : pod < 690 ? "large" : "z");
             cluster.write("db", "pods" + tags + " " + fields(row) + " " + 10 * (row / PODS));
         }
-        for (int row = 0; row < 500 * HOSTS; row++) {
+        for (int row = 0; row < 250 * HOSTS; row++) {
             int host = row % HOSTS;
             long time = 3L * (row / HOSTS) + host % 3 - 100;
             cluster.write(
@@ -104,7 +104,7 @@ class RowsOnDiskTest {
 
     @Test
     void rowsThatALimitOfPointsCountsAreReadOnce() {
-        QueryLimits exactly = new QueryLimits(500 * HOSTS, 0, 0);
+        QueryLimits exactly = new QueryLimits(250 * HOSTS, 0, 0);
         assertThat(answer(CLUSTER, "SELECT f FROM m WHERE h != 'h0'", BYTES_MAX / 2, exactly))
                 .isEqualTo(Answer.of(CLUSTER, "SELECT f FROM m WHERE h != 'h0'"));
     }

@@ -128,7 +128,11 @@ public final class RowOrder {
                 };
     }
 
-    /** Of two rows of one time, whatever their series: less than 0 if the first comes first. */
+    /**
+     * Of two rows of one time, whatever their series: less than 0 if the first comes first. Stored
+     * rows come before those of a subquery, also where {@link #ties} lets their texts decide: the
+     * order of chunks that are merged has to be transitive.
+     */
     int compareAtOneTime(SeriesCursor one, SeriesCursor other) {
         if (one.place() != other.place()) {
             return Integer.compare(one.place(), other.place());

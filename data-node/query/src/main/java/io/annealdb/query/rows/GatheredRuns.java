@@ -3,6 +3,7 @@ package io.annealdb.query.rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryMemory;
+import io.annealdb.query.Spill;
 import io.annealdb.query.exec.HeldBytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ final class GatheredRuns {
     private final HeldBytes counted;
     private final List<SeriesColumns> runs = new ArrayList<>();
     private long bytes;
-    private boolean held;
+    private Spill spill; // null unless the runs are held
 
     GatheredRuns(QueryContext context) {
         this.room = context.room();
@@ -52,11 +53,11 @@ final class GatheredRuns {
 
     /** Until they are cleared, they cannot be fewer by being read again later. */
     void hold() {
-        held = true;
+        spill = room.spill();
     }
 
     boolean isHeld() {
-        return held;
+        return spill != null;
     }
 
     /**
@@ -73,14 +74,14 @@ final class GatheredRuns {
     }
 
     private boolean isWantedOnDisk() {
-        return room.spill().wants(bytes - counted.notified(), bytes);
+        return spill.wants(bytes - counted.notified(), bytes);
     }
 
     void clear() {
         counted.release();
         runs.clear();
         bytes = 0;
-        held = false;
+        spill = null;
     }
 
     List<SeriesColumns> runs() {
@@ -88,7 +89,9 @@ final class GatheredRuns {
     }
 
     boolean tooMany() {
-        return held ? bytes > room.share() / HELD_SHARE || isWantedOnDisk() : bytes > room.share();
+        return isHeld()
+                ? bytes > room.share() / HELD_SHARE || isWantedOnDisk()
+                : bytes > room.share();
     }
 
     /** Whether twice as many would be no trouble. */

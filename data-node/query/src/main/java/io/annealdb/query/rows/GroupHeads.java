@@ -106,6 +106,7 @@ public final class GroupHeads {
     private Optional<SortedGroups> readGroups() {
         for (MeasurementRead read : reads) {
             if (!takeAll(read)) {
+                held = null; // its memory is needed to list the groups
                 context.room().close();
                 return Optional.empty();
             }

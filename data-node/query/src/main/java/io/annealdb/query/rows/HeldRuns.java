@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param <R> a run, or what stands for one
  */
-public final class HeldRuns<R> {
+final class HeldRuns<R> {
     /** So few are looked through for each group. */
     private static final int FEW_RUNS = 4;
 
@@ -30,17 +30,17 @@ public final class HeldRuns<R> {
     /**
      * @param runs not copied
      */
-    public HeldRuns(List<R> runs, Function<R, SeriesKey> seriesOf) {
+    HeldRuns(List<R> runs, Function<R, SeriesKey> seriesOf) {
         this.runs = runs;
         this.seriesOf = seriesOf;
     }
 
-    public List<R> all() {
+    List<R> all() {
         return runs;
     }
 
     /** Those of some series, in their order; not to be changed. */
-    public List<R> of(SeriesPredicate predicate) {
+    List<R> of(SeriesPredicate predicate) {
         if (runs.size() > FEW_RUNS && predicate instanceof SeriesPredicate.SeriesIs one) {
             if (bySeries == null) {
                 bySeries = runs.stream().collect(Collectors.groupingBy(seriesOf));

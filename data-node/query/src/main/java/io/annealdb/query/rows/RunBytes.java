@@ -9,7 +9,8 @@ import io.annealdb.points.codec.ByteWriter;
 
 /**
  * Rows of a run as bytes, without the key of their series. Only the statement that wrote them reads
- * them, so the form has no version. Nothing is compressed: many runs have a single row.
+ * them, so the form has no version. Many runs have a single row, for which the envelope, key and
+ * compression of ColumnsCodec would cost more than the row.
  *
  * <pre>
  *   rows │ columns │ times, each as a difference │ column │ column ...

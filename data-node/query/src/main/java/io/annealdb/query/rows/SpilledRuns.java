@@ -2,13 +2,13 @@ package io.annealdb.query.rows;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableLongArray;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.Spill;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -42,9 +42,7 @@ record SpilledRuns(Spill spill, ImmutableLongArray blocks) {
             List<SpilledRuns> all, Function<List<SpilledRuns>, SpilledRuns> merge) {
         List<SpilledRuns> left = all;
         while (left.size() > MERGED_MAX) {
-            left =
-                    new ArrayList<>(
-                            Lists.transform(Lists.partition(left, MERGED_MAX), merge::apply));
+            left = Each.map(Lists.partition(left, MERGED_MAX), merge);
         }
         return left;
     }

@@ -53,7 +53,7 @@ final class GroupValues {
      */
     static GroupValues of(
             BoundSelect bound, SeriesGroups listed, List<GroupKey> inOrder, QueryContext context) {
-        Set<ColumnRef> columns = columns(bound);
+        List<ColumnRef> columns = fields(bound);
         Map<ColumnRef, GroupWindows> windows = new HashMap<>();
         for (ColumnRef column : columns) {
             List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
@@ -128,14 +128,10 @@ final class GroupValues {
         return bound.dimensions().isEmpty() && Each.sum(reads, read -> read.sources().size()) <= 1;
     }
 
-    private static Set<ColumnRef> columns(BoundSelect bound) {
+    private static List<ColumnRef> fields(BoundSelect bound) {
         Set<ColumnRef> columns = new LinkedHashSet<>();
         bound.calls().forEach(call -> gather(call, columns));
-        return columns;
-    }
-
-    private static List<ColumnRef> fields(BoundSelect bound) {
-        return Each.filter(List.copyOf(columns(bound)), ColumnRef::field);
+        return Each.filter(List.copyOf(columns), ColumnRef::field);
     }
 
     private static void gather(CallInput input, Set<ColumnRef> columns) {

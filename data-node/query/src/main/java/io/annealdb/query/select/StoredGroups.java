@@ -90,16 +90,13 @@ final class StoredGroups {
      */
     Iterator<GroupKey> beginInBatches(
             List<MeasurementRead> reads, StoredColumns plain, OpenShards shards) {
-        return headsOf(reads, null, true, plain)
-                .flatMap(some -> some.inBatches(new RowFetch(shards, context)).read())
-                .map(this::together)
-                .orElseGet(
-                        () ->
-                                oneByOne(
-                                        list(
-                                                new RowFetch(shards, context).of(reads, rowsMax),
-                                                shards,
-                                                context)));
+        Optional<SortedGroups> all =
+                headsOf(reads, null, true, plain)
+                        .flatMap(some -> some.inBatches(new RowFetch(shards, context)).read());
+        if (all.isPresent()) {
+            return together(all.get());
+        }
+        return oneByOne(list(new RowFetch(shards, context).of(reads, rowsMax), shards, context));
     }
 
     /** Empty where the rows of all groups cannot come out of one scan. */

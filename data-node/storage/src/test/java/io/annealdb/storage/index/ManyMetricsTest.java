@@ -2,15 +2,11 @@ package io.annealdb.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.disk.SimulatedDirectory;
-import io.annealdb.storage.metrics.StorageMetrics;
-import io.annealdb.storage.testing.StepScheduler;
-import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,14 +40,7 @@ class ManyMetricsTest {
     /** Two files, and the last pods in memory. */
     @BeforeEach
     void fill() throws IOException {
-        index =
-                SeriesIndex.open(
-                        disk,
-                        "series/db",
-                        new TestOptions().seriesMap(400, 1_000_000).build(),
-                        new SeriesHeap(0),
-                        new StorageMetrics(new MetricRegistry()),
-                        new StepScheduler());
+        index = TestIndexes.open(disk, "series/db");
         for (int pod = 0; pod < PODS; pod++) {
             if (pod == PODS - 30 || pod == PODS - 5) {
                 index.pack();

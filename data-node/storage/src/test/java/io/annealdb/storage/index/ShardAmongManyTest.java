@@ -3,17 +3,13 @@ package io.annealdb.storage.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
-import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
-import io.annealdb.storage.testing.StepScheduler;
-import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -42,14 +38,7 @@ class ShardAmongManyTest {
     /** One file of all weeks but the last five, one of three, and two weeks in memory. */
     @BeforeEach
     void fill() throws IOException {
-        index =
-                SeriesIndex.open(
-                        disk,
-                        FOLDER,
-                        new TestOptions().seriesMap(400, 1_000_000).build(),
-                        new SeriesHeap(0),
-                        new StorageMetrics(new MetricRegistry()),
-                        new StepScheduler());
+        index = TestIndexes.open(disk, FOLDER);
         for (int week = 0; week < WEEKS; week++) {
             if (week == WEEKS - 5 || week == WEEKS - 2) {
                 index.pack();

@@ -50,8 +50,13 @@ public record QueryContext(
 
     /** Of a part of the statement; its room is to be closed when that has ended. */
     public QueryContext part() {
+        return part(Long.MAX_VALUE);
+    }
+
+    /** The same for a part that fails where it would hold more than so many bytes. */
+    public QueryContext part(long bytesMax) {
         return new QueryContext(
-                database, retentionPolicy, now, limits, cancelled, room.part(), notes);
+                database, retentionPolicy, now, limits, cancelled, room.part(bytesMax), notes);
     }
 
     /**

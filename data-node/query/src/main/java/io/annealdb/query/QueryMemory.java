@@ -64,31 +64,38 @@ public final class QueryMemory {
     /** For one more query. */
     public Room enter() {
         queries.incrementAndGet();
-        return new Room(null, true);
+        return new Room(null, true, Long.MAX_VALUE);
     }
 
     /** What a query holds, or a part of one; closed, it gives all of that back. */
     public final class Room implements AutoCloseable {
         private final Room whole;
         private final boolean spills;
+        private final long ownMax;
         private long own;
         private final List<Runnable> releases = new ArrayList<>();
         private Spill spill;
         private boolean closed;
 
-        private Room(Room whole, boolean spills) {
+        private Room(Room whole, boolean spills, long ownMax) {
+            this.ownMax = ownMax;
             this.whole = whole;
             this.spills = spills;
         }
 
         /** For a part of what is done here, which ends before the rest. */
         public Room part() {
-            return new Room(this, false);
+            return part(Long.MAX_VALUE);
+        }
+
+        /** The same with a bound of its own, so that it leaves room for what follows. */
+        public Room part(long ownMax) {
+            return new Room(this, false, ownMax);
         }
 
         /** For one of several statements: what it has written down goes with it. */
         public Room statement() {
-            return new Room(this, true);
+            return new Room(this, true, Long.MAX_VALUE);
         }
 
         /**
@@ -120,9 +127,15 @@ public final class QueryMemory {
             if (bytes == 0 || !count(bytes)) {
                 return;
             }
+            boolean full;
             if (whole != null) {
                 whole.take(bytes);
-            } else if (held.addAndGet(bytes) > bytesMax && bytes > 0 && own() > share() / 2) {
+                full = ownMax < Long.MAX_VALUE && own() > ownMax;
+            } else {
+                full = held.addAndGet(bytes) > bytesMax && own() > share() / 2;
+            }
+            if (full && bytes > 0) {
+
                 throw QueryException.tooCostly(
                         ("what this statement must hold in memory before it can answer takes more"
                                         + " than the %d MB that this node has for all queries: GROUP BY fewer"

@@ -13,6 +13,15 @@ public interface SeriesSource {
     List<SeriesKey> series(SeriesPredicate predicate);
 
     /**
+     * The same for one who scans them next.
+     *
+     * @param held rows that are buffered for those scans count in its room, and go with it
+     */
+    default List<SeriesKey> series(SeriesPredicate predicate, QueryContext held) {
+        return series(predicate);
+    }
+
+    /**
      * Runs of at most some thousand rows, series by series, each in order of time. A field that the
      * source does not have is a column without values. May be an {@link OpenScan}.
      */

@@ -77,6 +77,11 @@ class RowsOnDiskTest {
                 "SELECT difference(f) FROM (SELECT * FROM m GROUP BY h)",
                 "SELECT difference(f), cumulative_sum(n) FROM (SELECT * FROM m)",
                 "SELECT difference(f), moving_average(n, 3) FROM (SELECT * FROM m) GROUP BY dc",
+                "SELECT integral(f), mean(n) FROM pods GROUP BY pod",
+                "SELECT integral(f), count(a) FROM pods WHERE n > 9 GROUP BY * ORDER BY time DESC",
+                "SELECT elapsed(a), count(b) FROM pods, m WHERE time < 20 GROUP BY pod",
+                "SELECT integral(f), max(n) FROM (SELECT * FROM pods) GROUP BY pod",
+                "SELECT * FROM (SELECT difference(f) FROM pods GROUP BY pod) ORDER BY time DESC",
             })
     void theAnswerIsThatOfEnoughMemory(String statement) {
         String expected = Answer.of(CLUSTER, statement);

@@ -62,6 +62,30 @@ public final class GroupKey implements Comparable<GroupKey> {
         return new GroupKey(tags, text.toBytes());
     }
 
+    /**
+     * The key whose {@link #bytes} a text begins with.
+     *
+     * @param tags as {@link #of(String, List, List)} has them
+     */
+    public static GroupKey atStartOf(byte[] text, List<String> tags) {
+        int length = 0;
+        for (int part = 0; part <= tags.size(); part++) {
+            length = end(text, length) + END.length;
+        }
+        return new GroupKey(tags, Arrays.copyOf(text, length));
+    }
+
+    /** Whether a text begins with its {@link #bytes}. */
+    public boolean isAtStartOf(byte[] text) {
+        return text.length >= bytes.length
+                && Arrays.equals(bytes, 0, bytes.length, text, 0, bytes.length);
+    }
+
+    /** The same values of tags in another measurement. */
+    public GroupKey withMeasurement(String measurement) {
+        return of(measurement, tags, List.copyOf(tagMap().values()));
+    }
+
     /** For another node: the measurement and each value, as a length and bytes. */
     void write(ByteWriter out) {
         for (int from = 0, end; from < bytes.length; from = end + END.length) {
@@ -128,6 +152,11 @@ public final class GroupKey implements Comparable<GroupKey> {
         return bytes;
     }
 
+    /** What it sorts by in the order of {@link #PICKING}: its measurement comes first. */
+    public byte[] pickingBytes() {
+        return Bytes.concat(Arrays.copyOf(bytes, end(0) + END.length), tagsPresent());
+    }
+
     public String measurement() {
         return parts(1).get(0);
     }
@@ -180,6 +209,10 @@ public final class GroupKey implements Comparable<GroupKey> {
 
     /** Where a part ends that begins at a place. */
     private int end(int from) {
+        return end(bytes, from);
+    }
+
+    private static int end(byte[] bytes, int from) {
         int end = from;
         while (bytes[end] != 0 || bytes[end + 1] != 0) {
             end += bytes[end] == 0 ? 2 : 1;

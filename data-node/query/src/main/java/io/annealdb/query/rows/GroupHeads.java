@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Reads the rows of all groups of a statement, or the first ones of each, by one scan of each
@@ -35,7 +36,7 @@ public final class GroupHeads {
     private final List<MeasurementRead> reads;
     private final List<String> tags;
     private final Function<SeriesKey, GroupKey> groupOf;
-    private final Set<GroupKey> wanted;
+    private final Predicate<GroupKey> wanted;
     private final HeadForm form;
     private final QueryContext context;
     private final List<SpilledRuns> spilled = new ArrayList<>();
@@ -58,13 +59,13 @@ public final class GroupHeads {
 
     /**
      * @param tags that groups are told apart by, sorted
-     * @param wanted the groups to read; null for all that have rows
+     * @param wanted the groups to read
      * @param context its room is that of the rows in memory
      */
     public GroupHeads(
             List<MeasurementRead> reads,
             List<String> tags,
-            Set<GroupKey> wanted,
+            Predicate<GroupKey> wanted,
             HeadForm form,
             QueryContext context) {
         this.reads = reads;
@@ -222,7 +223,7 @@ public final class GroupHeads {
 
     /** Whether further rows of a group are taken. */
     private boolean isNeeded(GroupKey key) {
-        return (wanted == null || wanted.contains(key)) && !filled.isFilled(key);
+        return wanted.test(key) && !filled.isFilled(key);
     }
 
     /** Drops rows that no limit shows; if that is not enough, moves all to disk. */

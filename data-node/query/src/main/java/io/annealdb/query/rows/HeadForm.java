@@ -11,11 +11,17 @@ import java.util.List;
  *
  * @param columns what the answer shows of the rows; null where it computes something
  * @param types of the columns that are read
+ * @param groupsAscend the order of the groups, which may differ from that of their rows
  * @param rowsMax rows wanted of each group
  * @param ordered whether rows of one time stand in the order in which they were read: an answer's
  */
 public record HeadForm(
-        StoredColumns columns, FieldType[] types, RowOrder order, long rowsMax, boolean ordered) {
+        StoredColumns columns,
+        FieldType[] types,
+        RowOrder order,
+        boolean groupsAscend,
+        long rowsMax,
+        boolean ordered) {
     /** The rows of some runs of one group. */
     public OrderedRows merge(List<StoredRun> runs) {
         return merge(Runs.byColumn(runs, types), 0);

@@ -51,7 +51,7 @@ final class HeldHeads implements SortedGroups {
 
     /** By group; runs of one group stay in the order in which they were read. */
     HeldHeads sort() {
-        boolean ascending = form.order().ascending();
+        boolean ascending = form.groupsAscend();
         if (!ascending) {
             Collections.reverse(heads);
         }

@@ -1,8 +1,8 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.math.LongMath;
 import io.annealdb.points.Each;
-import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
@@ -11,10 +11,7 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.HeldBytes;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
-import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.CompiledSelect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 
-/** Which series go into which group, and where they are: SLIMIT and SOFFSET applied. */
+/** Which series go into which group, and where they are. */
 public final class SeriesGroups {
     /** So many series of a group and source are kept by name; of more only the number. */
     static final int NAMED_MAX = 16;
@@ -69,9 +66,9 @@ public final class SeriesGroups {
     private static final int BEYOND_SLICE = 64;
 
     private final Map<GroupKey, List<Part>> groups = new HashMap<>();
-    private final long sliceStart;
-    private final long sliceEnd;
-    private final QueryContext context;
+    private final List<MeasurementRead> reads;
+    private final SeriesLimits limits;
+    private final Predicate<GroupKey> wanted;
     private final HeldBytes held;
 
     /** The series of the slice's groups, where these were found first. */
@@ -80,77 +77,85 @@ public final class SeriesGroups {
     private long bytes;
 
     /**
+     * All groups, whatever {@link SeriesLimits} say.
+     *
      * @param shards in which the reads are, those of subqueries aside
-     * @param context says how many series the statement may read, and what it may hold
-     * @throws QueryException if there are more
+     * @param context says what it may hold
      */
     public SeriesGroups(
             List<MeasurementRead> reads,
             BoundSelect bound,
             OpenShards shards,
             QueryContext context) {
-        this.context = context;
+        this(reads, sortedDimensions(bound), SeriesLimits.NONE, null, shards, context);
+    }
+
+    /**
+     * @param tags that series are grouped by, sorted
+     * @param wanted the groups to list; null for all
+     * @throws QueryException if there are more series than the limits allow
+     */
+    SeriesGroups(
+            List<MeasurementRead> reads,
+            List<String> tags,
+            SeriesLimits limits,
+            Predicate<GroupKey> wanted,
+            OpenShards shards,
+            QueryContext context) {
+        this.reads = reads;
+        this.limits = limits;
+        this.wanted = wanted;
         this.held = new HeldBytes(context::hold);
-        CompiledSelect select = bound.select();
-        boolean sliced = select.seriesLimit() > 0 || select.seriesOffset() > 0;
-        this.sliceStart = select.seriesOffset();
-        this.sliceEnd = sliced ? endOfSlice(select) : Long.MAX_VALUE;
-        long seriesMax = context.limits().maxSelectSeries();
-        List<String> tags = sortedDimensions(bound);
         this.picked =
-                sliced && seriesMax <= 0
-                        ? new SlicePicker(sliceStart, sliceEnd, tags)
-                                .pick(reads, shards, pageBytes())
+                limits.slices() && !limits.counts()
+                        ? new SlicePicker(limits.start(), limits.end(), tags)
+                                .pick(reads, shards, SeriesPages.pageBytes(context))
                         : Optional.empty();
         Set<SeriesKey> seen = new HashSet<>();
         for (MeasurementRead read : reads) {
-            SeriesPredicate where = picked.map(read::among).orElse(read).series();
-            Map<ShardSource, Page<SeriesKey>> begun = firstPages(read, where, shards);
+            SeriesPages pages =
+                    new SeriesPages(picked.map(read::among).orElse(read), shards, context);
             for (SeriesSource source : read.sources()) {
                 if (source instanceof FetchedRows fetched && fetched.isEmpty()) {
                     continue;
                 }
                 Found here = new Found(tags);
-                forEachSeries(
+                pages.forEach(
                         source,
-                        where,
-                        begun.get(source),
                         series -> {
                             here.add(series);
-                            if (seriesMax > 0 && seen.add(series)) {
+                            if (limits.counts() && seen.add(series)) {
                                 bytes += series.heapBytes();
                             }
+                            held.are(bytes);
                         });
                 here.members.forEach(
                         (key, all) ->
                                 groups.computeIfAbsent(key, k -> new ArrayList<>())
                                         .add(new Part(read, source, key, all.named, all.size)));
-                if (sliced) {
+                if (limits.slices()) {
                     keepSlice(groups, 0, SeriesGroups::heapBytesOfParts);
                 }
             }
         }
-        if (seriesMax > 0 && seen.size() > seriesMax) {
-            throw new QueryException(
-                    "max-select-series limit exceeded: (" + seen.size() + "/" + seriesMax + ")");
-        }
-        if (sliced && picked.isEmpty()) {
-            keepSlice(groups, sliceStart, SeriesGroups::heapBytesOfParts);
+        limits.check(seen.size());
+        if (limits.slices() && picked.isEmpty()) {
+            keepSlice(groups, limits.start(), SeriesGroups::heapBytesOfParts);
         }
     }
 
-    private SeriesGroups(QueryContext context) {
-        this.context = context;
+    private SeriesGroups(MeasurementRead read, QueryContext context) {
+        this.reads = List.of(read);
+        this.limits = SeriesLimits.NONE;
+        this.wanted = null;
         this.held = new HeldBytes(context::hold);
-        this.sliceStart = 0;
-        this.sliceEnd = Long.MAX_VALUE;
         this.picked = Optional.empty();
     }
 
     /**
-     * The same for a statement that reads the rows of each group once, and neither counts nor
-     * slices series. If they are one group out of one subquery, that is not asked for its series:
-     * so its rows are computed as they are read, and need no buffer.
+     * The same for a statement that reads the rows of each group once. If they are one group out of
+     * one subquery, that is not asked for its series: so its rows are computed as they are read,
+     * and need no buffer.
      */
     public static SeriesGroups readOnce(
             List<MeasurementRead> reads,
@@ -167,7 +172,7 @@ public final class SeriesGroups {
         SeriesSource subquery = read.sources().get(0);
         SeriesKey untagged = SeriesKey.of(read.measurement(), Map.of());
         GroupKey group = GroupKey.of(untagged, List.of());
-        SeriesGroups one = new SeriesGroups(context);
+        SeriesGroups one = new SeriesGroups(read, context);
         if (read.ofGroupedSubquery()) {
             one.groups.put(group, List.of(new Part(read, subquery, group, List.of(), UNKNOWN)));
         } else if (read.series().matches(untagged)) {
@@ -176,10 +181,18 @@ public final class SeriesGroups {
         return one;
     }
 
-    /** Lists groups; empty, with nothing held, if they are too many for that. */
+    /**
+     * Lists groups; empty, with nothing held, if they are too many for that. The list leaves room
+     * for the totals of its groups and for a statement around it.
+     */
     public static Optional<SeriesGroups> ifFew(
-            Function<QueryContext, SeriesGroups> listing, QueryContext context) {
-        QueryContext attempt = context.part();
+            Function<QueryContext, SeriesGroups> listing, BoundSelect bound, QueryContext context) {
+        long share = context.room().share();
+        QueryContext attempt =
+                context.part(
+                        bound.aggregates().isEmpty()
+                                ? LongMath.saturatedAdd(share, share / 2)
+                                : share);
         try {
             return Optional.of(listing.apply(attempt));
         } catch (QueryException e) {
@@ -189,14 +202,6 @@ public final class SeriesGroups {
             }
             return Optional.empty();
         }
-    }
-
-    /** An offset without a limit leaves nothing, as in InfluxDB. */
-    private static long endOfSlice(CompiledSelect select) {
-        long first = select.seriesOffset();
-        return first > Long.MAX_VALUE - select.seriesLimit()
-                ? Long.MAX_VALUE
-                : first + select.seriesLimit();
     }
 
     /** The groups of one source; of very many only those that SLIMIT may pick. */
@@ -212,6 +217,9 @@ public final class SeriesGroups {
 
         void add(SeriesKey series) {
             GroupKey key = groupOf.apply(series);
+            if (wanted != null && !wanted.test(key)) {
+                return;
+            }
             if (last != null
                     && last.sharesMeasurement(key)
                     && GroupKey.PICKING.compare(key, last) > 0) {
@@ -222,7 +230,7 @@ public final class SeriesGroups {
                 group.named.add(series);
                 bytes += series.heapBytes();
             }
-            if (sliceEnd < Long.MAX_VALUE && members.size() > enough) {
+            if (limits.end() < Long.MAX_VALUE && members.size() > enough) {
                 last = keepSlice(members, 0, (of, left) -> heapBytes(of, left.named));
                 enough = 2 * members.size() + BEYOND_SLICE;
             }
@@ -242,58 +250,6 @@ public final class SeriesGroups {
         return parts.stream().mapToLong(part -> heapBytes(key, part.named())).sum();
     }
 
-    /** Of all shards at once, so that none is waited for alone where series are few. */
-    private Map<ShardSource, Page<SeriesKey>> firstPages(
-            MeasurementRead read, SeriesPredicate where, OpenShards shards) {
-        Map<ShardSource, Page<SeriesKey>> pages = new HashMap<>();
-        List<ShardSource> stored =
-                Each.map(
-                        Each.filter(read.sources(), ShardSource.class::isInstance),
-                        ShardSource.class::cast);
-        if (stored.size() > 1) {
-            long share = Math.max(1, pageBytes() / stored.size());
-            shards.ask(
-                    stored, new Question.Series(where, new Page.Wanted<>(null, share)), pages::put);
-        }
-        return pages;
-    }
-
-    /**
-     * There may be more than the heap has room for: so a shard is asked for them page by page.
-     *
-     * @param first the first page; null if it has to be asked for
-     */
-    private void forEachSeries(
-            SeriesSource source,
-            SeriesPredicate where,
-            Page<SeriesKey> first,
-            Consumer<SeriesKey> each) {
-        if (!(source instanceof ShardSource shard)) {
-            source.series(where).forEach(series -> take(series, each));
-            return;
-        }
-        Page<SeriesKey> page = first;
-        if (page == null) {
-            page = shard.ask(new Question.Series(where, new Page.Wanted<>(null, pageBytes())));
-        }
-        page.names().forEach(series -> take(series, each));
-        while (page.more()) {
-            SeriesKey last = page.names().get(page.names().size() - 1);
-            page = shard.ask(new Question.Series(where, new Page.Wanted<>(last, pageBytes())));
-            page.names().forEach(series -> take(series, each));
-        }
-    }
-
-    /** While its names are picked, a page takes twice its size. */
-    private long pageBytes() {
-        return Math.max(1, context.room().share() / 2);
-    }
-
-    private void take(SeriesKey series, Consumer<SeriesKey> each) {
-        each.accept(series);
-        held.are(bytes);
-    }
-
     public static List<String> sortedDimensions(BoundSelect bound) {
         return ImmutableList.sortedCopyOf(bound.dimensions());
     }
@@ -311,10 +267,10 @@ public final class SeriesGroups {
         long at = 0;
         for (GroupKey key : all.keySet().stream().sorted(GroupKey.PICKING).toList()) {
             at = before != null && before.sharesMeasurement(key) ? at + 1 : 0;
-            if (at < first || at >= sliceEnd) {
+            if (at < first || at >= limits.end()) {
                 bytes -= heapBytes.applyAsLong(key, all.remove(key));
             }
-            last = at == sliceEnd && at > 0 ? before : last;
+            last = at == limits.end() && at > 0 ? before : last;
             before = key;
         }
         return last;
@@ -359,15 +315,14 @@ public final class SeriesGroups {
     }
 
     /**
-     * Narrows reads to the series of these groups, and fetches those that have few rows. The parts
-     * of the groups are then of the reads that are returned.
+     * Narrows the reads that the groups were found in to their series, and fetches those that have
+     * few rows. The parts of the groups are then of the reads that are returned.
      *
-     * @param reads those that the groups were found in
      * @param rowsMax as {@link MeasurementRead#scans} has it
      */
-    public List<MeasurementRead> fetched(
-            List<MeasurementRead> reads, RowFetch fetch, long rowsMax) {
-        Optional<SeriesPredicate> named = sliceEnd == Long.MAX_VALUE ? Optional.empty() : named();
+    public List<MeasurementRead> fetched(RowFetch fetch, long rowsMax) {
+        Optional<SeriesPredicate> named =
+                limits.slices() || wanted != null ? named() : Optional.empty();
         List<MeasurementRead> fetched =
                 fetch.of(
                         reads.stream()

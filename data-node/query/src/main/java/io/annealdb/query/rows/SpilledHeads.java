@@ -70,7 +70,7 @@ final class SpilledHeads implements SortedGroups {
         Comparator<Chunk> byGroup = Comparator.comparing(chunk -> chunk.group);
         PriorityQueue<Chunk> queue =
                 new PriorityQueue<>(
-                        (form.order().ascending() ? byGroup : byGroup.reversed())
+                        (form.groupsAscend() ? byGroup : byGroup.reversed())
                                 .thenComparingInt(chunk -> chunk.number));
         for (int number = 0; number < chunks.size(); number++) {
             new Chunk(chunks.get(number), number).advance(queue);

@@ -31,7 +31,7 @@ final class CallResults {
 
     /**
      * @param totals what the aggregates come to in the group
-     * @param stored null if none of its calls needs stored values
+     * @param stored the values that its transformations work on
      */
     CallResults(
             BoundSelect bound,

@@ -17,9 +17,12 @@ import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.GroupChoice;
+import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.SourceScans;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,6 +44,7 @@ final class CallSelect extends SelectRun {
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
     private GroupValues stored; // where values are needed as they are stored; else null
+    private GroupUnion union; // where one scan has read them beside totals; else null
     private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
 
     /**
@@ -76,55 +80,85 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<GroupKey> begin() {
-        if (fetched == null) {
-            fetched =
-                    oneScan()
-                            .map(some -> new RowFetch(shards, context).of(some, Long.MAX_VALUE))
-                            .orElse(null);
+        GroupChoice choice = choose(reads, shards);
+        if (choice.listed().isPresent()) {
+            return ofListed(choice.listed().get(), choice);
         }
-        return fetched == null ? groupByGroup() : ofStoredValues();
+        if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
+            return ofStoredValues(choice);
+        }
+        return Iterables.all(bound.calls(), call -> call.column().tag())
+                ? ofListed(listGroups(context), choice)
+                : choice.filter(ofAggregates());
     }
 
     /** The groups of transformations: by one scan, unless they are few and have many values. */
-    private Iterator<GroupKey> ofStoredValues() {
-        stored = GroupValues.together(bound, fetched, context);
-        if (stored != null) {
-            return stored.keys();
+    private Iterator<GroupKey> ofStoredValues(GroupChoice choice) {
+        Optional<List<MeasurementRead>> scanned = GroupValues.oneScan(bound, reads);
+        if (scanned.isEmpty()) {
+            return ofListed(listGroups(context), choice);
         }
-        Optional<SeriesGroups> few = SeriesGroups.ifFew(this::listGroups, context);
-        if (few.isEmpty()) {
-            stored = GroupValues.allTogether(bound, fetched, context);
-            return stored.keys();
+        if (prefersOneScan()) {
+            if (fetched == null) {
+                fetched = new RowFetch(shards, context).of(scanned.get(), Long.MAX_VALUE);
+            }
+            Optional<SortedGroups> all = scan(fetched, choice).read();
+            if (all.isPresent()) {
+                stored = GroupValues.of(bound, all.get());
+                return all.get();
+            }
         }
-        List<GroupKey> inOrder = few.get().inOrder(groupsAscend());
-        stored = GroupValues.of(bound, few.get(), inOrder, context);
-        return inOrder.iterator();
+        Optional<SeriesGroups> few = SeriesGroups.ifFew(this::listGroups, bound, context);
+        if (few.isPresent()) {
+            return ofListed(few.get(), choice);
+        }
+        totals = bound.aggregates().isEmpty() ? null : aggregated(null);
+        SortedGroups all = scan(fetched == null ? scanned.get() : fetched, choice).readAll();
+        stored = GroupValues.of(bound, all);
+        if (totals == null) {
+            return all;
+        }
+        union = new GroupUnion(all, choice.filter(totals.keys()), groupsAscend());
+        return union;
     }
 
-    /** The groups, where no scan can read the stored values of all. */
-    private Iterator<GroupKey> groupByGroup() {
-        boolean storedValues = Iterables.any(bound.calls(), CallSelect::readsStored);
-        boolean listed =
-                storedValues
-                        || limitsSeries()
-                        || Iterables.all(bound.calls(), call -> call.column().tag());
-        SeriesGroups all = listed ? listGroups(context) : null;
-        List<GroupKey> inOrder = listed ? all.inOrder(groupsAscend()) : List.of();
-        stored = storedValues ? GroupValues.of(bound, all, inOrder, context) : null;
-        BoundSelect whole = bound;
-        if (!listed && bound.dimensions().isEmpty() && reads.size() == 1) {
-            narrow(reads.get(0));
-        }
-        if (!listed && bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
-            return wholeOrCut();
+    /** Whether one scan is tried before groups are listed: no other reads the same rows. */
+    private boolean prefersOneScan() {
+        return bound.aggregates().isEmpty()
+                && (Iterables.all(reads, MeasurementRead::rereadable)
+                        || Iterables.all(reads, MeasurementRead::ofSubquery));
+    }
+
+    private GroupHeads scan(List<MeasurementRead> some, GroupChoice choice) {
+        return GroupValues.scan(bound, some, choice, groupsAscend(), context);
+    }
+
+    /** Groups that are read one by one, as far as their stored values are needed. */
+    private Iterator<GroupKey> ofListed(SeriesGroups all, GroupChoice choice) {
+        List<GroupKey> inOrder = all.inOrder(groupsAscend());
+        if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
+            stored = GroupValues.of(bound, all, inOrder, context);
         }
         totals = bound.aggregates().isEmpty() ? null : aggregated(all);
+        return choice.filter(inOrder.iterator());
+    }
+
+    /** The groups that have rows, where no call needs stored values. */
+    private Iterator<GroupKey> ofAggregates() {
+        BoundSelect whole = bound;
+        if (bound.dimensions().isEmpty() && reads.size() == 1) {
+            narrow(reads.get(0));
+        }
+        if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
+            return wholeOrCut();
+        }
+        totals = aggregated(null);
         if (bound != whole && !totals.hasAllResults()) {
             bound = whole;
             totals.close();
-            totals = aggregated(all);
+            totals = aggregated(null);
         }
-        return listed ? inOrder.iterator() : totals.keys();
+        return totals.keys();
     }
 
     private SeriesGroups listGroups(QueryContext held) {
@@ -132,16 +166,9 @@ final class CallSelect extends SelectRun {
         // Of several calls each has scans of its own, which rows fetched for all do not serve.
         List<MeasurementRead> read =
                 once && fetched != null ? fetched : MeasurementRead.together(reads);
-        return once && !limitsSeries()
+        return once
                 ? SeriesGroups.readOnce(read, bound, shards, held)
                 : new SeriesGroups(read, bound, shards, held);
-    }
-
-    /** What is read of stored values, if one scan can do that for all groups. */
-    private Optional<List<MeasurementRead>> oneScan() {
-        return limitsSeries()
-                ? Optional.empty()
-                : GroupValues.oneScan(bound, reads, groupsAscend());
     }
 
     /** Reads all groups at once; if one of them is too large for that, each by itself. */
@@ -209,7 +236,10 @@ final class CallSelect extends SelectRun {
     /** Begins, unless shards are asked for more than what rows come to, or than one scan. */
     @Override
     boolean isAsPlanned() {
-        List<MeasurementRead> scanned = oneScan().orElse(List.of());
+        List<MeasurementRead> scanned =
+                prefersOneScan() && !limitsSeries()
+                        ? GroupValues.oneScan(bound, reads).orElse(List.of())
+                        : List.of();
         if (scanned.size() == 1 && reads.size() == 1) {
             fetched =
                     new RowFetch(shards, context)
@@ -322,7 +352,9 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        GroupValues.Points points = stored == null ? null : stored.points(group, ofGroup);
+        boolean hasValues = stored != null && (union == null || union.hasValues());
+        GroupValues.Points points =
+                hasValues ? stored.points(group, ofGroup) : GroupValues.Points.NONE;
         return new AggregateRows(
                 bound, new CallResults(bound, results(group, ofGroup), points, ofGroup));
     }

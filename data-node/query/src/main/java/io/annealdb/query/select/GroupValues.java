@@ -12,6 +12,7 @@ import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
+import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.HeadForm;
@@ -20,6 +21,7 @@ import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.TimeBatches;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -70,57 +72,45 @@ final class GroupValues {
         return new GroupValues(bound, windows, null);
     }
 
-    /**
-     * What one scan of all groups would read; empty if there can be no such scan.
-     *
-     * @param groupsAscend the order in which they are wanted
-     */
-    static Optional<List<MeasurementRead>> oneScan(
-            BoundSelect bound, List<MeasurementRead> reads, boolean groupsAscend) {
-        List<ColumnRef> fields = bound.aggregates().isEmpty() ? fields(bound) : List.of();
-        boolean possible =
-                !fields.isEmpty()
-                        && !isOneStream(bound, reads)
-                        && groupsAscend == bound.select().ascending()
-                        && (Iterables.all(reads, MeasurementRead::rereadable)
-                                || Iterables.all(reads, MeasurementRead::ofSubquery));
-        if (!possible) {
+    /** What one scan of all groups would read; empty if there can be no such scan. */
+    static Optional<List<MeasurementRead>> oneScan(BoundSelect bound, List<MeasurementRead> reads) {
+        List<ColumnRef> fields = fields(bound);
+        if (fields.isEmpty() || isOneStream(bound, reads)) {
             return Optional.empty();
         }
+
         List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
         List<MeasurementRead> wanting = Each.map(reads, read -> read.wanting(wanted));
         return Optional.of(MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)));
     }
 
+    /** Of groups that one scan has read. */
+    static GroupValues of(BoundSelect bound, SortedGroups heads) {
+        return new GroupValues(bound, Map.of(), heads);
+    }
+
     /**
-     * Reads all groups by one scan; null if their values are many.
+     * The scan of all groups.
      *
      * @param reads as {@link #oneScan} has them
+     * @param groupsAscend the order in which groups are wanted
      */
-    static GroupValues together(
-            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
-        return scan(bound, reads, context)
-                .read()
-                .map(heads -> new GroupValues(bound, Map.of(), heads))
-                .orElse(null);
-    }
-
-    /** The same however many values they have. */
-    static GroupValues allTogether(
-            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
-        return new GroupValues(bound, Map.of(), scan(bound, reads, context).readAll());
-    }
-
-    private static GroupHeads scan(
-            BoundSelect bound, List<MeasurementRead> reads, QueryContext context) {
+    static GroupHeads scan(
+            BoundSelect bound,
+            List<MeasurementRead> reads,
+            GroupChoice choice,
+            boolean groupsAscend,
+            QueryContext context) {
         HeadForm form =
                 new HeadForm(
                         null,
                         fields(bound).stream().map(ColumnRef::type).toArray(FieldType[]::new),
                         RowOrder.byTime(bound.select().ascending()),
+                        groupsAscend,
                         Long.MAX_VALUE,
                         Iterables.all(reads, MeasurementRead::ofSubquery));
-        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), null, form, context);
+        return new GroupHeads(
+                reads, SeriesGroups.sortedDimensions(bound), choice.shown(), form, context);
     }
 
     /** Whether there is one group, in one source at most: it gains nothing from being held. */
@@ -142,11 +132,6 @@ final class GroupValues {
         }
     }
 
-    /** Those that have values, in order; only if all are read by one scan. */
-    Iterator<GroupKey> keys() {
-        return heads;
-    }
-
     /** The values of the group that was given last. */
     Points points(GroupKey group, QueryContext ofGroup) {
         CompiledSelect select = bound.select();
@@ -164,6 +149,9 @@ final class GroupValues {
 
     /** The values of one group. */
     interface Points {
+        /** Of a group that has none. */
+        Points NONE = (field, lookback) -> Collections.emptyIterator();
+
         /** As {@link StoredPoints} has them. */
         Iterator<CallPoint> of(ColumnRef field, long lookback);
     }

@@ -5,9 +5,13 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
+import io.annealdb.query.rows.GroupChoice;
+import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.SeriesGroups;
+import io.annealdb.query.rows.SeriesLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,6 +23,7 @@ abstract class SelectRun implements QueryResult {
     private final BoundSelect asked;
     private final List<String> columns;
     private final Runnable release;
+    private final SeriesLimits seriesLimits;
     private Iterator<GroupKey> groups;
     private QueryContext ofGroup;
     private ResultSeries next;
@@ -29,6 +34,7 @@ abstract class SelectRun implements QueryResult {
         this.context = context.part();
         this.ofGroup = this.context.part();
         this.release = release;
+        this.seriesLimits = SeriesLimits.of(bound.select(), context);
         List<String> names = new ArrayList<>(bound.columnNames());
         names.add(0, bound.select().timeName());
         this.columns = List.copyOf(names);
@@ -72,9 +78,18 @@ abstract class SelectRun implements QueryResult {
 
     /** Whether series are counted or sliced, also those that have no rows to show. */
     protected final boolean limitsSeries() {
-        return context.limits().maxSelectSeries() > 0
-                || asked.select().seriesLimit() > 0
-                || asked.select().seriesOffset() > 0;
+        return seriesLimits.any();
+    }
+
+    /**
+     * The groups that are left where series are counted or sliced.
+     *
+     * @param shards in which the reads are, those of subqueries aside
+     */
+    protected final GroupChoice choose(List<MeasurementRead> reads, OpenShards shards) {
+        return limitsSeries()
+                ? GroupChoice.of(MeasurementRead.together(reads), asked, shards, context)
+                : GroupChoice.ALL;
     }
 
     /** Whether the answer is being read series by series already. */

@@ -12,6 +12,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.HeadForm;
@@ -25,7 +26,6 @@ import io.annealdb.query.rows.TimeBatches;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The groups of a {@link StoredSelect} in some sources, and the rows of each: out of one scan where
@@ -57,29 +57,32 @@ final class StoredGroups {
     /**
      * Reads what must be known before the first row; once.
      *
-     * @param listed the groups, where series are counted or sliced; else null
+     * @param choice the groups that are shown
      * @param several whether FROM names several measurements
      * @param plain what the answer shows of the rows; null where it computes something
      * @return the groups in the order of the answer
      */
     Iterator<GroupKey> begin(
             List<MeasurementRead> reads,
-            SeriesGroups listed,
+            GroupChoice choice,
             boolean several,
             StoredColumns plain,
             OpenShards shards) {
-        Set<GroupKey> wanted = listed == null ? null : listed.keys();
-        Optional<GroupHeads> scan = headsOf(reads, wanted, several, plain);
-        Optional<SortedGroups> all = scan.flatMap(GroupHeads::read);
+        Optional<SortedGroups> all =
+                headsOf(reads, choice, several, plain).flatMap(GroupHeads::read);
         if (all.isPresent()) {
             return together(all.get());
         }
-        if (listed != null || scan.isEmpty()) {
-            return oneByOne(listed != null ? listed : list(reads, shards, context));
+        Optional<SeriesGroups> few = choice.listed();
+        if (few.isEmpty()) {
+            few =
+                    hasOneTypeAColumn()
+                            ? SeriesGroups.ifFew(held -> list(reads, shards, held), bound, context)
+                            : Optional.of(list(reads, shards, context));
         }
-        return SeriesGroups.ifFew(held -> list(reads, shards, held), context)
-                .map(this::oneByOne)
-                .orElseGet(() -> together(heads(reads, null).readAll()));
+        return few.isPresent()
+                ? choice.filter(oneByOne(few.get()))
+                : together(heads(reads, choice).readAll());
     }
 
     /**
@@ -91,7 +94,7 @@ final class StoredGroups {
     Iterator<GroupKey> beginInBatches(
             List<MeasurementRead> reads, StoredColumns plain, OpenShards shards) {
         Optional<SortedGroups> all =
-                headsOf(reads, null, true, plain)
+                headsOf(reads, GroupChoice.ALL, true, plain)
                         .flatMap(some -> some.inBatches(new RowFetch(shards, context)).read());
         if (all.isPresent()) {
             return together(all.get());
@@ -101,23 +104,33 @@ final class StoredGroups {
 
     /** Empty where the rows of all groups cannot come out of one scan. */
     private Optional<GroupHeads> headsOf(
-            List<MeasurementRead> reads,
-            Set<GroupKey> wanted,
-            boolean several,
-            StoredColumns plain) {
+            List<MeasurementRead> reads, GroupChoice choice, boolean several, StoredColumns plain) {
         boolean ofSubqueries = Iterables.all(reads, MeasurementRead::ofSubquery);
-        form = new HeadForm(plain, fieldTypes, order, rowsMax, ofSubqueries);
-        // Rows that are read together have one type a column.
-        boolean oneType = !Iterables.any(bound.columns(), ColumnRef::asStored);
+        form =
+                new HeadForm(
+                        plain,
+                        fieldTypes,
+                        order,
+                        bound.select().ascending(),
+                        rowsMax,
+                        ofSubqueries);
         boolean together =
                 ofSubqueries
-                        ? wanted == null && (!bound.dimensions().isEmpty() || several)
+                        ? choice.listed().isEmpty() && (!bound.dimensions().isEmpty() || several)
                         : readTogether(reads, several);
-        return oneType && together ? Optional.of(heads(reads, wanted)) : Optional.empty();
+        return hasOneTypeAColumn() && together
+                ? Optional.of(heads(reads, choice))
+                : Optional.empty();
     }
 
-    private GroupHeads heads(List<MeasurementRead> reads, Set<GroupKey> wanted) {
-        return new GroupHeads(reads, SeriesGroups.sortedDimensions(bound), wanted, form, context);
+    /** Only then can the rows of several groups be read together. */
+    private boolean hasOneTypeAColumn() {
+        return !Iterables.any(bound.columns(), ColumnRef::asStored);
+    }
+
+    private GroupHeads heads(List<MeasurementRead> reads, GroupChoice choice) {
+        return new GroupHeads(
+                reads, SeriesGroups.sortedDimensions(bound), choice.shown(), form, context);
     }
 
     private Iterator<GroupKey> together(SortedGroups all) {

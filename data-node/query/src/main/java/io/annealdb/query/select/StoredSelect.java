@@ -16,11 +16,11 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.RowExpr;
+import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
-import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.TimeBatches;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -97,9 +97,11 @@ final class StoredSelect extends SelectRun {
             SeriesKey untagged = SeriesKey.of(reads.get(0).measurement(), Map.of());
             return List.of(GroupKey.of(untagged, List.of())).iterator();
         }
+        GroupChoice choice = choose(reads, shards);
         List<MeasurementRead> together = fetched;
-        SeriesGroups listed = null;
-        if (together == null) {
+        if (choice.listed().isPresent()) {
+            together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
+        } else if (together == null) {
             together = MeasurementRead.together(reads);
             if (reads.size() > 1 && limitsMeasurements()) {
                 RowOrder order = RowOrder.of(bound);
@@ -108,15 +110,9 @@ final class StoredSelect extends SelectRun {
                     return stored.beginInBatches(together, plain, shards);
                 }
             }
-            RowFetch fetch = new RowFetch(shards, context);
-            if (limitsSeries()) {
-                listed = new SeriesGroups(together, bound, shards, context);
-                together = listed.fetched(together, fetch, rowsMax);
-            } else {
-                together = fetch.of(together, rowsMax);
-            }
+            together = new RowFetch(shards, context).of(together, rowsMax);
         }
-        return stored.begin(together, listed, reads.size() > 1, plain, shards);
+        return stored.begin(together, choice, reads.size() > 1, plain, shards);
     }
 
     @Override
@@ -131,7 +127,7 @@ final class StoredSelect extends SelectRun {
     private OrderedRows batch(MeasurementRead read, QueryContext ofBatch) {
         StoredGroups some = new StoredGroups(bound, ofBatch);
         List<MeasurementRead> few = new RowFetch(shards, ofBatch).of(List.of(read), rowsMax);
-        Iterator<GroupKey> keys = some.begin(few, null, false, plain, shards);
+        Iterator<GroupKey> keys = some.begin(few, GroupChoice.ALL, false, plain, shards);
         return keys.hasNext() ? some.rows(keys.next(), ofBatch) : some.merged(List.of());
     }
 

@@ -8,6 +8,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.SubqueryColumns;
@@ -125,8 +126,16 @@ final class SubquerySource implements SeriesSource {
     /** In the order of the answer. */
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate) {
+        return series(predicate, context);
+    }
+
+    @Override
+    public List<SeriesKey> series(SeriesPredicate predicate, QueryContext held) {
         if (kept == null) {
-            kept = new BufferedAnswer(computed(plan), context);
+            try (QueryResult answer = plan.runWithin(around, held)) {
+                kept = new BufferedAnswer(new AnswerColumns(answer, outputTypes::get), held);
+            }
+            held.room().onClose(() -> kept = null);
         }
         return kept.series(predicate);
     }

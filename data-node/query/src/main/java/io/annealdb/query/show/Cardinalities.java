@@ -4,6 +4,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.exec.ShardCatalog;
@@ -29,7 +30,7 @@ public final class Cardinalities {
         this.context = context;
     }
 
-    public List<ResultSeries> of(ShowStatement.Cardinality show) {
+    public QueryResult of(ShowStatement.Cardinality show) {
         refuseTime(show);
         boolean estimated =
                 show.counted() == ShowStatement.Counted.MEASUREMENT
@@ -41,46 +42,50 @@ public final class Cardinalities {
                 new SchemaReader(
                         shards, metadata, context, show.database(), show.condition(), estimate)) {
             if (estimate && !metadata.databases().contains(reader.database())) {
-                return total(true, 0, show);
+                return QueryResult.of(total(true, 0, show));
             }
             if (!show.dimensions().isEmpty()) {
-                return new GroupedCardinalities(show, reader).tables();
+                return QueryResult.of(
+                        new GroupedCardinalities(show, reader).tables(context), () -> {});
             }
-            return switch (show.counted()) {
-                case MEASUREMENT ->
-                        total(estimate, reader.measurementsOfSeries(show.sources()).size(), show);
-                case SERIES ->
-                        estimate
-                                ? total(true, reader.seriesCount(show.sources()), show)
-                                : tables(
-                                        count(
-                                                reader.series(show.sources()),
-                                                SeriesKey::measurement),
-                                        show);
-                case TAG_KEY -> {
-                    SortedMap<String, Long> counts = new TreeMap<>();
-                    reader.tagKeys(show.sources())
-                            .forEach((name, keys) -> counts.put(name, (long) keys.size()));
-                    yield tables(counts, show);
-                }
-                case FIELD_KEY -> {
-                    SortedMap<String, Long> counts = new TreeMap<>();
-                    reader.fields(show.sources())
-                            .forEach((name, fields) -> counts.put(name, (long) fields.size()));
-                    yield tables(counts, show);
-                }
-                case TAG_VALUES ->
-                        tables(
-                                count(
-                                        TagValueReader.values(
-                                                reader,
-                                                show.sources(),
-                                                KeyFilter.of(show.keys()),
-                                                true),
-                                        TagValue::measurement),
-                                show);
-            };
+            return QueryResult.of(ungrouped(show, estimate, reader));
         }
+    }
+
+    private static List<ResultSeries> ungrouped(
+            ShowStatement.Cardinality show, boolean estimate, SchemaReader reader) {
+        return switch (show.counted()) {
+            case MEASUREMENT ->
+                    total(estimate, reader.measurementsOfSeries(show.sources()).size(), show);
+            case SERIES ->
+                    estimate
+                            ? total(true, reader.seriesCount(show.sources()), show)
+                            : tables(
+                                    count(reader.series(show.sources()), SeriesKey::measurement),
+                                    show);
+            case TAG_KEY -> {
+                SortedMap<String, Long> counts = new TreeMap<>();
+                reader.tagKeys(show.sources())
+                        .forEach((name, keys) -> counts.put(name, (long) keys.size()));
+                yield tables(counts, show);
+            }
+            case FIELD_KEY -> {
+                SortedMap<String, Long> counts = new TreeMap<>();
+                reader.fields(show.sources())
+                        .forEach((name, fields) -> counts.put(name, (long) fields.size()));
+                yield tables(counts, show);
+            }
+            case TAG_VALUES ->
+                    tables(
+                            count(
+                                    TagValueReader.values(
+                                            reader,
+                                            show.sources(),
+                                            KeyFilter.of(show.keys()),
+                                            true),
+                                    TagValue::measurement),
+                            show);
+        };
     }
 
     /** In InfluxDB's words, whether EXACT was written or not; of tag values it takes any time. */

@@ -1,34 +1,31 @@
 package io.annealdb.query.show;
 
-import io.annealdb.points.FieldType;
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.common.primitives.Bytes;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.ShowStatement;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashSet;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.partial.DistinctTexts;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** SHOW … CARDINALITY … GROUP BY tags: a count for each combination of their values. */
 final class GroupedCardinalities {
-    /** A group, with texts of its own, since each series may be one. */
-    private static final int GROUP_BYTES = 300;
-
     private final ShowStatement.Cardinality show;
     private final SchemaReader reader;
-
-    /** Series of one measurement that share the values of some tags. */
-    private record Group(String measurement, SortedMap<String, String> tags) {}
 
     /**
      * @throws QueryException if it is grouped by anything but tags
@@ -54,64 +51,92 @@ final class GroupedCardinalities {
         this.reader = reader;
     }
 
-    List<ResultSeries> tables() {
-        Map<Group, List<SeriesKey>> groups = groups();
-        SortedMap<Group, Long> counts = new TreeMap<>(order());
-        switch (show.counted()) {
-            case SERIES -> groups.forEach((group, keys) -> counts.put(group, (long) keys.size()));
-            case MEASUREMENT ->
-                    groups.keySet()
-                            .forEach(
-                                    group ->
-                                            counts.merge(new Group("", group.tags), 1L, Long::sum));
-            case TAG_KEY ->
-                    groups.forEach((group, keys) -> counts.put(group, (long) keys(keys).size()));
-            case TAG_VALUES -> {
-                Predicate<String> chosen = KeyFilter.of(show.keys());
-                groups.forEach((group, keys) -> counts.put(group, values(keys, chosen)));
-            }
-            case FIELD_KEY -> {
-                SortedMap<String, SortedMap<String, SortedSet<FieldType>>> fields =
-                        reader.fields(show.sources());
-                groups.keySet()
-                        .forEach(
-                                group ->
-                                        counts.put(
-                                                group,
-                                                (long) fields.get(group.measurement).size()));
-            }
+    /**
+     * Reads all series, then gives the tables without the reader.
+     *
+     * @param context counts what is held until the last table
+     */
+    Iterator<ResultSeries> tables(QueryContext context) {
+        List<String> tags = List.copyOf(tagsGroupedBy());
+        PeekingIterator<DistinctTexts.Counted> items =
+                Iterators.peekingIterator(items(tags, context));
+        Map<String, Integer> fields = new HashMap<>();
+        if (show.counted() == ShowStatement.Counted.FIELD_KEY) {
+            reader.fields(show.sources()).forEach((name, all) -> fields.put(name, all.size()));
         }
-        List<ResultSeries> out = new ArrayList<>();
-        counts.forEach((group, count) -> add(group, count, out));
-        return out;
+        return new AbstractIterator<>() {
+            @Override
+            protected ResultSeries computeNext() {
+                while (items.hasNext()) {
+                    context.checkCancelled();
+                    GroupKey group = GroupKey.atStartOf(items.peek().text(), tags);
+                    long count = count(group, items, fields);
+                    List<Object[]> rows =
+                            Rows.slice(Rows.of(List.of(count)), show.limit(), show.offset());
+                    if (count > 0 && !rows.isEmpty()) {
+                        return table(group, rows);
+                    }
+                }
+                return endOfData();
+            }
+        };
     }
 
-    private static Comparator<Group> order() {
-        return Comparator.comparing(Group::measurement)
-                .thenComparing(group -> String.join("\0", group.tags.values()))
-                .thenComparing(group -> String.join("\0", group.tags.keySet()));
-    }
-
-    private Map<Group, List<SeriesKey>> groups() {
-        Map<Group, List<SeriesKey>> groups = new TreeMap<>(order());
-        Set<String> by = tagsGroupedBy();
+    /** What is counted, each after the bytes of its group; sorted. */
+    private Iterator<DistinctTexts.Counted> items(List<String> tags, QueryContext context) {
+        DistinctTexts items = new DistinctTexts(context);
+        Function<SeriesKey, GroupKey> groupOf = GroupKey.by(tags);
         boolean values = show.counted() == ShowStatement.Counted.TAG_VALUES;
+        Predicate<String> chosen = values ? KeyFilter.of(show.keys()) : tag -> true;
         reader.series(show.sources(), values ? TagValueReader::present : same -> same)
-                .forEachRemaining(
-                        key -> {
-                            reader.hold(GROUP_BYTES + key.heapBytes());
-                            groups.computeIfAbsent(
-                                            new Group(key.measurement(), values(key, by)),
-                                            group -> new ArrayList<>())
-                                    .add(key);
-                        });
-        return groups;
+                .forEachRemaining(series -> add(series, groupOf.apply(series), chosen, items));
+        return items.sorted();
     }
 
-    private static SortedSet<String> keys(Collection<SeriesKey> series) {
-        SortedSet<String> keys = new TreeSet<>();
-        series.forEach(each -> keys.addAll(each.tags().keySet()));
-        return keys;
+    private void add(
+            SeriesKey series, GroupKey group, Predicate<String> chosen, DistinctTexts items) {
+        switch (show.counted()) {
+            case SERIES, FIELD_KEY -> items.add(group.bytes());
+            case MEASUREMENT ->
+                    items.add(item(group.withMeasurement(""), series.measurement(), ""));
+            case TAG_KEY -> series.tags().keySet().forEach(tag -> items.add(item(group, tag, "")));
+            case TAG_VALUES ->
+                    series.tags()
+                            .forEach(
+                                    (tag, value) -> {
+                                        if (chosen.test(tag)) {
+                                            items.add(item(group, tag, value));
+                                        }
+                                    });
+        }
+    }
+
+    private static byte[] item(GroupKey group, String name, String value) {
+        return Bytes.concat(
+                group.bytes(),
+                (name.length() + ":" + name + value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Takes the items of a group.
+     *
+     * @param fields how many each measurement has, if they are what is counted
+     */
+    private long count(
+            GroupKey group,
+            PeekingIterator<DistinctTexts.Counted> items,
+            Map<String, Integer> fields) {
+        long distinct = 0;
+        long all = 0;
+        while (items.hasNext() && group.isAtStartOf(items.peek().text())) {
+            distinct++;
+            all += items.next().count();
+        }
+        return switch (show.counted()) {
+            case SERIES -> all;
+            case FIELD_KEY -> fields.getOrDefault(group.measurement(), 0);
+            case MEASUREMENT, TAG_KEY, TAG_VALUES -> distinct;
+        };
     }
 
     private Set<String> tagsGroupedBy() {
@@ -129,32 +154,13 @@ final class GroupedCardinalities {
         return tags;
     }
 
-    private static SortedMap<String, String> values(SeriesKey key, Set<String> tags) {
-        SortedMap<String, String> values = new TreeMap<>();
-        tags.forEach(tag -> values.put(tag, key.tags().getOrDefault(tag, "")));
-        return values;
-    }
-
-    private static long values(List<SeriesKey> series, Predicate<String> chosen) {
-        Set<Map.Entry<String, String>> pairs = new HashSet<>();
-        for (SeriesKey key : series) {
-            key.tags().entrySet().stream()
-                    .filter(tag -> chosen.test(tag.getKey()))
-                    .forEach(tag -> pairs.add(Map.entry(tag.getKey(), tag.getValue())));
-        }
-        return pairs.size();
-    }
-
-    private void add(Group group, long count, List<ResultSeries> out) {
-        List<Object[]> rows = Rows.slice(Rows.of(List.of(count)), show.limit(), show.offset());
-        if (count > 0 && !rows.isEmpty()) {
-            out.add(
-                    new ResultSeries(
-                            group.measurement.isEmpty() ? null : group.measurement,
-                            group.tags,
-                            List.of("count"),
-                            false,
-                            rows.iterator()));
-        }
+    private static ResultSeries table(GroupKey group, List<Object[]> rows) {
+        String name = group.measurement();
+        return new ResultSeries(
+                name.isEmpty() ? null : name,
+                group.tagMap(),
+                List.of("count"),
+                false,
+                rows.iterator());
     }
 }

@@ -130,7 +130,7 @@ final class SchemaReader implements AutoCloseable {
                                     .addAll(all)
                                     .addAll(some)
                                     .build());
-            hold(heapBytes(all) - heapBytes(before));
+            context.hold(heapBytes(all) - heapBytes(before));
         }
     }
 
@@ -152,11 +152,6 @@ final class SchemaReader implements AutoCloseable {
 
     private void hold(String name) {
         context.hold(NAME_BYTES + name.length());
-    }
-
-    /** Counts what is held of names all at once. */
-    void hold(long bytes) {
-        context.hold(bytes);
     }
 
     /**

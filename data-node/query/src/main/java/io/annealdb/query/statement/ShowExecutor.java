@@ -35,6 +35,9 @@ public final class ShowExecutor {
         if (statement instanceof ShowStatement.TagValues show) {
             return new SchemaTables(shards, metadata, context).tagValues(show);
         }
+        if (statement instanceof ShowStatement.Cardinality show) {
+            return new Cardinalities(shards, metadata, context).of(show);
+        }
         return QueryResult.of(tables(statement, context));
     }
 
@@ -64,9 +67,7 @@ public final class ShowExecutor {
         if (statement instanceof ShowStatement.Grants show) {
             return meta.grants(show.user());
         }
-        if (statement instanceof ShowStatement.Cardinality show) {
-            return new Cardinalities(shards, metadata, context).of(show);
-        }
+
         SchemaTables schema = new SchemaTables(shards, metadata, context);
         if (statement instanceof ShowStatement.Measurements show) {
             return schema.measurements(show);

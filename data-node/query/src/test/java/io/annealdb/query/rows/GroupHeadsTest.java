@@ -70,11 +70,12 @@ class GroupHeadsTest {
         return new GroupHeads(
                         List.of(TimesSource.read(sources, select)),
                         SeriesGroups.sortedDimensions(BoundSelect.bind(select, schema)),
-                        wanted,
+                        group -> wanted == null || wanted.contains(group),
                         new HeadForm(
                                 null,
                                 new FieldType[] {FieldType.INTEGER},
                                 RowOrder.byTime(select.ascending()),
+                                select.ascending(),
                                 select.limit(),
                                 false),
                         new QueryContext(

@@ -1,0 +1,112 @@
+package io.annealdb.query.rows;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.partial.DistinctTexts;
+import io.annealdb.query.plan.BoundSelect;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The groups that {@link SeriesLimits} leave of a statement.
+ *
+ * @param listed empty if memory has no room for them
+ * @param shown whether a group is one of them
+ */
+public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> shown) {
+    /** Of a statement without such limits. */
+    public static final GroupChoice ALL = new GroupChoice(Optional.empty(), group -> true);
+
+    /**
+     * @param shards in which the reads are, those of subqueries aside
+     * @throws QueryException if there are more series than the statement may read
+     */
+    public static GroupChoice of(
+            List<MeasurementRead> reads,
+            BoundSelect bound,
+            OpenShards shards,
+            QueryContext context) {
+        SeriesLimits limits = SeriesLimits.of(bound.select(), context);
+        List<String> tags = SeriesGroups.sortedDimensions(bound);
+        Optional<SeriesGroups> few =
+                SeriesGroups.ifFew(
+                        held -> new SeriesGroups(reads, tags, limits, null, shards, held),
+                        bound,
+                        context);
+        if (few.isPresent()) {
+            return of(few.get());
+        }
+        Optional<GroupSlice> slice = sliceOnDisk(reads, tags, limits, shards, context);
+        if (slice.isEmpty()) {
+            return ALL;
+        }
+        // The rows of a subquery would be buffered, however few groups are listed.
+        if (!Iterables.any(reads, MeasurementRead::ofSubquery)) {
+            few =
+                    SeriesGroups.ifFew(
+                            held ->
+                                    new SeriesGroups(
+                                            reads,
+                                            tags,
+                                            SeriesLimits.NONE,
+                                            slice.get(),
+                                            shards,
+                                            held),
+                            bound,
+                            context);
+        }
+        return few.isPresent() ? of(few.get()) : new GroupChoice(few, slice.get());
+    }
+
+    private static GroupChoice of(SeriesGroups listed) {
+        return new GroupChoice(Optional.of(listed), listed.keys()::contains);
+    }
+
+    /** Of some groups those that are shown. */
+    public Iterator<GroupKey> filter(Iterator<GroupKey> groups) {
+        return this == ALL ? groups : Iterators.filter(groups, shown::test);
+    }
+
+    /** Counts the series and finds the slice, as far as the limits want either, in one pass. */
+    private static Optional<GroupSlice> sliceOnDisk(
+            List<MeasurementRead> reads,
+            List<String> tags,
+            SeriesLimits limits,
+            OpenShards shards,
+            QueryContext context) {
+        QueryContext sorting = context.part();
+        try {
+            DistinctTexts series = new DistinctTexts(sorting);
+            DistinctTexts groups = new DistinctTexts(sorting);
+            Function<SeriesKey, GroupKey> groupOf = GroupKey.by(tags);
+            Consumer<SeriesKey> add =
+                    key -> {
+                        if (limits.counts()) {
+                            series.add(key.bytes());
+                        }
+                        if (limits.slices()) {
+                            groups.add(groupOf.apply(key).pickingBytes());
+                        }
+                    };
+            for (MeasurementRead read : reads) {
+                SeriesPages pages = new SeriesPages(read, shards, sorting);
+                read.sources().forEach(source -> pages.forEachUnbuffered(source, add));
+            }
+            limits.check(Iterators.size(series.sorted()));
+            return limits.slices()
+                    ? Optional.of(new GroupSlice(groups.sorted(), limits, context))
+                    : Optional.empty();
+        } finally {
+            sorting.room().close();
+        }
+    }
+}

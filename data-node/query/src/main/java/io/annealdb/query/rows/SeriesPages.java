@@ -1,0 +1,85 @@
+package io.annealdb.query.rows;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Lists the series of a read source by source. A shard may have more than the heap has room for, so
+ * it is asked page by page. For one thread.
+ */
+final class SeriesPages {
+    private final SeriesPredicate where;
+    private final QueryContext context;
+    private final Map<ShardSource, Page<SeriesKey>> firstPages = new HashMap<>();
+
+    /** Asks all shards for their first page at once: where series are few, that is all. */
+    SeriesPages(MeasurementRead read, OpenShards shards, QueryContext context) {
+        this.where = read.series();
+        this.context = context;
+        List<ShardSource> stored =
+                Each.map(
+                        Each.filter(read.sources(), ShardSource.class::isInstance),
+                        ShardSource.class::cast);
+        if (stored.size() > 1) {
+            long share = Math.max(1, pageBytes(context) / stored.size());
+            shards.ask(stored, question(null, share), firstPages::put);
+        }
+    }
+
+    /** While its names are picked, a page takes twice its size. */
+    static long pageBytes(QueryContext context) {
+        return Math.max(1, context.room().share() / 2);
+    }
+
+    private Question.Series question(SeriesKey after, long bytes) {
+        return new Question.Series(where, new Page.Wanted<>(after, bytes));
+    }
+
+    /**
+     * Gives each series of a source once. A subquery buffers its rows, since they are read next.
+     */
+    void forEach(SeriesSource source, Consumer<SeriesKey> each) {
+        if (source instanceof ShardSource shard) {
+            forEachPaged(shard, each);
+        } else {
+            source.series(where, context).forEach(each);
+        }
+    }
+
+    /** The same without a buffer: a series of a subquery may be given several times. */
+    void forEachUnbuffered(SeriesSource source, Consumer<SeriesKey> each) {
+        if (source instanceof ShardSource shard) {
+            forEachPaged(shard, each);
+        } else {
+            source.scan(
+                            new ShardContent.Scan(
+                                    where, List.of(), Long.MIN_VALUE, Long.MAX_VALUE, true))
+                    .forEachRemaining(run -> each.accept(run.series()));
+        }
+    }
+
+    private void forEachPaged(ShardSource shard, Consumer<SeriesKey> each) {
+        Page<SeriesKey> page = firstPages.remove(shard);
+        if (page == null) {
+            page = shard.ask(question(null, pageBytes(context)));
+        }
+        page.names().forEach(each);
+        while (page.more()) {
+            page = shard.ask(question(Iterables.getLast(page.names()), pageBytes(context)));
+            page.names().forEach(each);
+        }
+    }
+}

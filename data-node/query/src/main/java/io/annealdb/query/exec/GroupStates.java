@@ -224,6 +224,15 @@ final class GroupStates {
         }
     }
 
+    /** As {@link PartialAggregate#streamLongLists}. */
+    void streamLongLists(Spill spill) {
+        for (PartialAggregate state : states) {
+            if (state != null) {
+                state.streamLongLists(spill);
+            }
+        }
+    }
+
     private long spillable(int[] slots) {
         long bytes = 0;
         for (PartialAggregate state : states) {

@@ -144,15 +144,25 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (held.isDue(bytes)) {
             long ofRows = closed ? groups().states().heapBytes() : bytes;
             if (holding.spill().wants(bytes - held.notified(), ofRows) && !hasFewLarge()) {
-                writeDown();
+                makeRoom(bytes);
                 bytes = groups().heapBytes();
             }
             held.are(bytes);
         }
     }
 
+    /** Moves long lists of values to disk; if that frees too little, all groups. */
+    private void makeRoom(long bytes) {
+        groups().states().streamLongLists(holding.spill());
+        if (groups().heapBytes() > bytes / 2) {
+            writeDown();
+        } else {
+            held.release();
+        }
+    }
+
     /**
-     * Whether groups would be as large again when they are read: then writing them gains nothing.
+     * * Whether groups would be as large again when they are read: then writing them gains nothing.
      */
     private boolean hasFewLarge() {
         return groups().states().pickedBytes() / Math.max(1, groups().size())

@@ -1,11 +1,13 @@
 package io.annealdb.query.partial;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -221,6 +223,11 @@ final class KeyBag implements RankSearch.Source {
         spill = where;
     }
 
+    /** Has a long list written to disk chunk by chunk, also as it grows. */
+    void streamTo(Spill where) {
+        listed.overflowIfLong(keys -> spill(keys, keys.length, false, where));
+    }
+
     /** Writes what is in memory to disk. */
     void spillTo(Spill where) {
         listed.forEachChunk((keys, length) -> spill(keys, length, false, where));
@@ -233,7 +240,13 @@ final class KeyBag implements RankSearch.Source {
         counted = null;
     }
 
+    /** Listed keys are written with a sample of them first. */
     private void spill(long[] longs, int length, boolean pairs, Spill where) {
+        for (int index = 0; !pairs && index < length / Bracket.SAMPLE_STEP; index++) {
+            long sampled = longs[index * Bracket.SAMPLE_STEP];
+            longs[index * Bracket.SAMPLE_STEP] = longs[index];
+            longs[index] = sampled;
+        }
         long least = Long.MAX_VALUE;
         long greatest = Long.MIN_VALUE;
         for (int index = 0; index < length; index += pairs ? 2 : 1) {
@@ -253,6 +266,26 @@ final class KeyBag implements RankSearch.Source {
     public void forBounds(RankSearch.Sink sink) {
         forEachInMemory(sink);
         segments.forEach(segment -> sink.listed(new long[] {segment.least, segment.greatest}, 2));
+    }
+
+    /** None where keys are counted: these are few, or one of them stands for many. */
+    @Override
+    public long[] sample() {
+        if (!onlyLists() || Iterables.any(segments, Segment::counted)) {
+            return NONE;
+        }
+        long[] sample = new long[(int) (count / Bracket.SAMPLE_STEP)];
+        int size = listed.size() / Bracket.SAMPLE_STEP;
+        for (int index = 0; index < size; index++) {
+            sample[index] = listed.get(index * Bracket.SAMPLE_STEP);
+        }
+        for (Segment segment : segments) {
+            long[] first = new long[segment.length / Bracket.SAMPLE_STEP];
+            spill.read(segment.at, first, first.length);
+            System.arraycopy(first, 0, sample, size, first.length);
+            size += first.length;
+        }
+        return Arrays.copyOf(sample, size);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.annealdb.query.partial;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -20,9 +21,10 @@ final class KeyList {
     /** In a sample keys that all differ have 8 repeats, and those that come four times 32. */
     private static final int REPEATS_MIN = 16;
 
-    private List<long[]> full = List.of(); // never changed, and so shared with other lists
+    private List<long[]> full = List.of(); // shared with other lists: their keys only change places
     private long[] last = NONE;
     private int inLast;
+    private Consumer<long[]> overflow; // takes full chunks; null while they stay here
 
     int size() {
         return full.size() * CHUNK + inLast;
@@ -60,15 +62,32 @@ final class KeyList {
     }
 
     private void addFull(long[] chunk) {
-        full = full.isEmpty() ? new ArrayList<>() : full;
-        full.add(chunk);
+        if (overflow == null) {
+            full = full.isEmpty() ? new ArrayList<>() : full;
+            full.add(chunk);
+        } else {
+            overflow.accept(chunk);
+        }
+    }
+
+    /**
+     * If it has full chunks, gives these away, and from here on each that becomes full.
+     *
+     * @param to must not keep a chunk: its array is filled again
+     */
+    void overflowIfLong(Consumer<long[]> to) {
+        if (!full.isEmpty()) {
+            full.forEach(to);
+            full = List.of();
+            overflow = to;
+        }
     }
 
     /** Makes room in the last chunk, and returns for how many of those wanted. */
     private int reserve(int wanted) {
         if (inLast == CHUNK) {
             addFull(last);
-            last = new long[CHUNK];
+            last = overflow == null ? new long[CHUNK] : last;
             inLast = 0;
         } else if (wanted > last.length - inLast && last.length < CHUNK) {
             last = Arrays.copyOf(last, Math.min(CHUNK, inLast + Math.max(wanted, 1 + inLast / 2)));

@@ -45,6 +45,13 @@ public interface PartialAggregate {
         return 0;
     }
 
+    /**
+     * Has the slots that list very many values write them to disk, also those that are to come.
+     * Lists that grow and are written again and again would survive young collections, and cost the
+     * collector more than the query costs.
+     */
+    default void streamLongLists(Spill spill) {}
+
     /** Writes down these values. */
     default void spill(int slot, Spill spill) {}
 

@@ -74,6 +74,15 @@ final class QuantilePartial implements PartialAggregate {
     }
 
     @Override
+    public void streamLongLists(Spill spill) {
+        for (KeyBag bag : bags) {
+            bytes -= bag.heapBytes();
+            bag.streamTo(spill);
+            bytes += bag.heapBytes();
+        }
+    }
+
+    @Override
     public void save(int slot, ByteWriter out) {
         at(slot).save(out);
     }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * Finds a key by its place in the order, among any number of them and in little memory. Each pass
  * over all keys narrows the range in which the place lies; the few keys of the last range are
- * copied, and selected from.
+ * copied, and selected from. Mostly a sample tells that range, and one pass is enough.
  */
 final class RankSearch {
     /** Into which a pass divides the range. */
@@ -19,6 +19,11 @@ final class RankSearch {
         /** Gives some keys, the least and the greatest among them. */
         default void forBounds(Sink sink) {
             forEach(sink);
+        }
+
+        /** About one key of {@link Bracket#SAMPLE_STEP}, from all parts; none if that is costly. */
+        default long[] sample() {
+            return new long[0];
         }
     }
 
@@ -73,6 +78,9 @@ final class RankSearch {
     }
 
     private long find(int copiedMax) {
+        if (within > copiedMax && within <= Bracket.KEYS_MAX && copiesBySample()) {
+            return Selection.select(copied, (int) rank);
+        }
         if (within > copiedMax) {
             Bounds bounds = new Bounds();
             source.forBounds(bounds);
@@ -91,6 +99,18 @@ final class RankSearch {
         return Selection.select(copied, (int) rank);
     }
 
+    private boolean copiesBySample() {
+        long[] sample = source.sample();
+        if (sample.length == 0) {
+            return false;
+        }
+        Bracket bracket = new Bracket(sample, within, rank);
+        source.forEach(bracket);
+        copied = bracket.keysAround(rank).orElse(null);
+        rank -= copied == null ? 0 : bracket.before();
+        return copied != null;
+    }
+
     private void narrow() {
         Histogram histogram = new Histogram(least, greatest);
         source.forEach(histogram);
@@ -105,7 +125,7 @@ final class RankSearch {
     }
 
     /** Whether a key is in a range, by one comparison: which side it is on cannot be predicted. */
-    private static boolean isWithin(long key, long least, long greatest) {
+    static boolean isWithin(long key, long least, long greatest) {
         return key - least + Long.MIN_VALUE <= greatest - least + Long.MIN_VALUE;
     }
 

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -18,8 +19,12 @@ import io.annealdb.query.plan.Times;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,5 +129,49 @@ class GroupsOnDiskTest {
             }
         }
         assertThat(folder).isEmptyDirectory();
+    }
+
+    /** Long lists go to disk as they grow, beside short ones and groups that are written whole. */
+    @Test
+    void percentilesOfLongListsAreThoseOfSortedValues() {
+        ColumnRef field = new ColumnRef("f", FieldType.INTEGER, false);
+        Aggregate call = new Aggregate("percentile", field, 95, List.of(), 0);
+        Aggregation what =
+                new Aggregation(
+                        List.of("a"),
+                        List.of(call),
+                        new ReadTimes(Times.MIN, Times.MAX, TimeBuckets.NONE, true, 0));
+        Random random = new Random(1);
+        Map<String, List<Long>> values = new TreeMap<>();
+        try (QueryMemory.Room room =
+                new QueryMemory(8_000_000, 2_000_000, new SpillFolder(folder, 0)).enter()) {
+            GroupTotals all = new GroupTotals(what, Holding.of(room::take, room::spill));
+            for (int part = 0; part < 3; part++) {
+                GroupTotals some = new GroupTotals(what, Holding.of(room::take, room::spill));
+                for (int run = 0; run < 200; run++) {
+                    String group = part == 2 && run > 100 ? "short" + run : "long" + run % 2;
+                    long[] bits = random.longs(1_000).toArray();
+                    values.computeIfAbsent(group, any -> new ArrayList<>())
+                            .addAll(Longs.asList(bits));
+                    Column[] columns = {new Column(FieldType.INTEGER, bits, null, null)};
+                    some.take(
+                            new SeriesColumns(
+                                    SeriesKey.ofCanonical("m,a=" + group),
+                                    LongStream.range(0, 1_000).toArray(),
+                                    columns));
+                }
+                all.merge(some);
+            }
+            List<Object> found = new ArrayList<>();
+            all.keys()
+                    .forEachRemaining(
+                            key -> found.add(all.points(key, call, false).get(0).value()));
+            values.values().forEach(Collections::sort);
+            assertThat(found)
+                    .isEqualTo(
+                            values.values().stream()
+                                    .map(each -> each.get(each.size() / 100 * 95 - 1))
+                                    .toList());
+        }
     }
 }

@@ -1,0 +1,85 @@
+package io.annealdb.query.partial;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Copies the keys around a place in one pass: those between two keys of a sample, chosen so that
+ * the place is nearly always between them. For one thread.
+ */
+final class Bracket implements RankSearch.Sink {
+    /** A sample has one key of so many. */
+    static final int SAMPLE_STEP = 128;
+
+    /** Bounds the sample, and with it what is copied: some MB each. */
+    static final long KEYS_MAX = 1 << 24;
+
+    /** To each side of the place, in standard deviations of its position in a random sample. */
+    private static final double MARGIN = 3.5;
+
+    private final long least;
+    private final long greatest;
+    private final long[] copied;
+    private long before;
+    private long within;
+
+    /**
+     * @param sample not empty; its keys are moved
+     * @param count of all keys
+     * @param place among them, from 0
+     */
+    Bracket(long[] sample, long count, long place) {
+        double share = (double) place / count;
+        int middle = (int) (share * sample.length);
+        int margin = 2 + (int) (MARGIN * Math.sqrt(sample.length * share * (1 - share)));
+        this.least = middle < margin ? Long.MIN_VALUE : Selection.select(sample, middle - margin);
+        this.greatest =
+                middle + margin >= sample.length
+                        ? Long.MAX_VALUE
+                        : Selection.select(sample, middle + margin);
+        long expected = 2L * margin * (1 + count / sample.length);
+        this.copied = new long[(int) Math.min(count, 2 * expected)];
+    }
+
+    @Override
+    public void listed(long[] keys, int length) {
+        int less = 0;
+        int size = (int) within;
+        for (int at = 0; at < length; at++) {
+            long key = keys[at];
+            // Without a branch: which side of a median a key is on cannot be predicted.
+            less += (int) ((key - least ^ (key ^ least) & (key - least ^ key)) >>> Long.SIZE - 1);
+            if (RankSearch.isWithin(key, least, greatest) && size++ < copied.length) {
+                copied[size - 1] = key;
+            }
+        }
+        before += less;
+        within = size;
+    }
+
+    @Override
+    public void counted(long[] pairs, int length) {
+        for (int at = 0; at < length; at += 2) {
+            if (pairs[at] < least) {
+                before += pairs[at + 1];
+            } else if (pairs[at] <= greatest) {
+                int from = (int) Math.min(within, copied.length);
+                within += pairs[at + 1];
+                Arrays.fill(copied, from, (int) Math.min(within, copied.length), pairs[at]);
+            }
+        }
+    }
+
+    /** How many keys are less than all that were copied. */
+    long before() {
+        return before;
+    }
+
+    /**
+     * After the pass: the keys, unless the sample was misleading about the place or their number.
+     */
+    Optional<long[]> keysAround(long place) {
+        boolean found = within <= copied.length && before <= place && place < before + within;
+        return found ? Optional.of(Arrays.copyOf(copied, (int) within)) : Optional.empty();
+    }
+}

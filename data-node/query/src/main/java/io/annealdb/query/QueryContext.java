@@ -48,6 +48,10 @@ public record QueryContext(
         return named == null ? retentionPolicy : named;
     }
 
+    public QueryContext withLimits(QueryLimits others) {
+        return new QueryContext(database, retentionPolicy, now, others, cancelled, room, notes);
+    }
+
     /** Of a part of the statement; its room is to be closed when that has ended. */
     public QueryContext part() {
         return part(Long.MAX_VALUE);

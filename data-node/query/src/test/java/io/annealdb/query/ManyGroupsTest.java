@@ -104,6 +104,30 @@ class ManyGroupsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "SELECT max(g) FROM pods",
+                "SELECT max(g) FROM (SELECT g FROM pods GROUP BY pod)",
+                "SELECT g FROM (SELECT g FROM pods GROUP BY pod) GROUP BY pod SLIMIT 1"
+            })
+    void seriesAreNotListedWhereTheirCountsAreWithinTheLimit(String statement) {
+        int before = CLUSTER.questions();
+        String expected = Answer.of(CLUSTER, statement);
+        int unlimited = CLUSTER.questions() - before;
+        assertThat(Answer.of(CLUSTER, statement, new QueryLimits(0, 2 * PODS, 0)))
+                .isEqualTo(expected);
+        assertThat(CLUSTER.questions() - before)
+                .as("counted for two plans at most")
+                .isLessThanOrEqualTo(2 * (unlimited + 4));
+        assertThat(Answer.of(CLUSTER, statement, new QueryLimits(0, PODS - 1, 0)))
+                .contains("max-select-series limit exceeded: (320/319)");
+        before = CLUSTER.questions();
+        assertThat(Answer.of(CLUSTER, statement, new QueryLimits(0, 9, 0)))
+                .contains("max-select-series limit exceeded");
+        assertThat(CLUSTER.questions() - before).isLessThanOrEqualTo(unlimited + 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "SHOW SERIES CARDINALITY GROUP BY app",
                 "SHOW SERIES CARDINALITY GROUP BY *",
                 "SHOW MEASUREMENT CARDINALITY GROUP BY pod",

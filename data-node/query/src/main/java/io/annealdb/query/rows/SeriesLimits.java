@@ -43,7 +43,11 @@ public record SeriesLimits(long start, long end, long seriesMax) {
      * @throws QueryException if a statement may not read so many series
      */
     void check(long series) {
-        if (counts() && series > seriesMax) {
+        check(series, seriesMax);
+    }
+
+    static void check(long series, long seriesMax) {
+        if (seriesMax > 0 && series > seriesMax) {
             throw new QueryException(
                     "max-select-series limit exceeded: (" + series + "/" + seriesMax + ")");
         }

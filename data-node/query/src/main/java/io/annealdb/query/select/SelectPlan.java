@@ -8,6 +8,7 @@ import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.SeriesBound;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,9 +119,10 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
             boolean within,
             QueryContext context,
             Runnable release) {
+        QueryContext checked = SeriesBound.checked(reads, shards, context);
         return bound.calls().isEmpty()
-                ? new StoredSelect(bound, reads, shards, context, release)
-                : new CallSelect(bound, reads, shards, within, context, release);
+                ? new StoredSelect(bound, reads, shards, checked, release)
+                : new CallSelect(bound, reads, shards, within, checked, release);
     }
 
     /** The answer to one SELECT whose measurements are read part after part. */

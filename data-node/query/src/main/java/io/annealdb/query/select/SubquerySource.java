@@ -132,7 +132,7 @@ final class SubquerySource implements SeriesSource {
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate, QueryContext held) {
         if (kept == null) {
-            try (QueryResult answer = plan.runWithin(around, held)) {
+            try (QueryResult answer = plan.runWithin(around, held.withLimits(context.limits()))) {
                 kept = new BufferedAnswer(new AnswerColumns(answer, outputTypes::get), held);
             }
             held.room().onClose(() -> kept = null);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,6 +140,11 @@ class ManyGroupsTest {
         String expected = Answer.of(CLUSTER, statement);
         assertThat(expected).contains(" | count | ");
         assertThat(answer(statement, QueryLimits.NONE)).isEqualTo(expected);
+    }
+
+    @Test
+    void aTagHasNoValuesToCountInAnyGroup() {
+        assertThat(answer("SELECT count(pod) FROM pods GROUP BY *", QueryLimits.NONE)).isEmpty();
     }
 
     private String answer(String statement, QueryLimits limits) {

@@ -84,11 +84,8 @@ final class CallSelect extends SelectRun {
         if (choice.listed().isPresent()) {
             return ofListed(choice.listed().get(), choice);
         }
-        if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
-            return ofStoredValues(choice);
-        }
-        return Iterables.all(bound.calls(), call -> call.column().tag())
-                ? ofListed(listGroups(context), choice)
+        return Iterables.any(bound.calls(), CallSelect::readsStored)
+                ? ofStoredValues(choice)
                 : choice.filter(ofAggregates());
     }
 

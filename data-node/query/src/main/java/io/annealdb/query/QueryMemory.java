@@ -106,6 +106,11 @@ public final class QueryMemory {
             return Math.min(shareMax, bytesMax / Math.max(1, queries.get()));
         }
 
+        /** Bytes that all queries of the node may hold together. */
+        public long ofAllQueries() {
+            return bytesMax;
+        }
+
         /** Takes what the statement has no room for; the same one in all its parts. */
         public synchronized Spill spill() {
             if (!spills) {
@@ -135,7 +140,6 @@ public final class QueryMemory {
                 full = held.addAndGet(bytes) > bytesMax && own() > share() / 2;
             }
             if (full && bytes > 0) {
-
                 throw QueryException.tooCostly(
                         ("what this statement must hold in memory before it can answer takes more"
                                         + " than the %d MB that this node has for all queries: GROUP BY fewer"

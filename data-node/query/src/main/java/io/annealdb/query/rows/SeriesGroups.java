@@ -1,7 +1,6 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.math.LongMath;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -187,12 +186,8 @@ public final class SeriesGroups {
      */
     public static Optional<SeriesGroups> ifFew(
             Function<QueryContext, SeriesGroups> listing, BoundSelect bound, QueryContext context) {
-        long share = context.room().share();
-        QueryContext attempt =
-                context.part(
-                        bound.aggregates().isEmpty()
-                                ? LongMath.saturatedAdd(share, share / 2)
-                                : share);
+        long quarter = context.room().ofAllQueries() / 4;
+        QueryContext attempt = context.part((bound.aggregates().isEmpty() ? 3 : 2) * quarter);
         try {
             return Optional.of(listing.apply(attempt));
         } catch (QueryException e) {

@@ -78,7 +78,6 @@ final class GroupValues {
         if (fields.isEmpty() || isOneStream(bound, reads)) {
             return Optional.empty();
         }
-
         List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
         List<MeasurementRead> wanting = Each.map(reads, read -> read.wanting(wanted));
         return Optional.of(MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)));

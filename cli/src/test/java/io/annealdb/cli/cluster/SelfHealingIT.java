@@ -63,7 +63,8 @@ class SelfHealingIT {
         for (int node = 1; node <= 3; node++) {
             ledger.assertIsExactly("data-" + node, Ledger.local(cluster, node, "rotten"));
         }
-        assertThat(cluster.metric(2, "scrub_damaged_total")).isPositive();
+        // The repair of data-3 may read the bad block of data-2 before its scrub does.
+        assertThat(cluster.metric(3, "scrub_damaged_total")).isPositive();
     }
 
     private static void flipABit(Path node, String database) throws IOException {

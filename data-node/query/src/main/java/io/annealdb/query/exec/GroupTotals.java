@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.HeldBytes;
 import io.annealdb.query.Holding;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.query.HeldBytes;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 

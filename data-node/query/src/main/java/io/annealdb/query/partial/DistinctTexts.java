@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import com.google.common.collect.Iterators;
 import io.annealdb.points.KeySort;
+import io.annealdb.query.HeldBytes;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
@@ -17,18 +18,16 @@ public final class DistinctTexts {
     /** An entry, the header of its text, and its places in the arrays that it is sorted in. */
     private static final int ENTRY_BYTES = 100;
 
-    private static final int RESERVED_AT_ONCE = 64 << 10;
-
     /** A text, and how often it was added. */
     public record Counted(byte[] text, long count) {}
 
     private final Spill spill;
     private final QueryContext context;
+    private final HeldBytes held;
     private final MetRuns runs;
     private List<MetValue> entries = new ArrayList<>();
     private long bytes;
     private long bytesMax;
-    private long reserved;
 
     /**
      * @param context counts what is in memory, until its room is closed
@@ -36,6 +35,7 @@ public final class DistinctTexts {
     public DistinctTexts(QueryContext context) {
         this.spill = context.room().spill();
         this.context = context;
+        this.held = new HeldBytes(context::hold);
         this.runs = new MetRuns(spill, MetValue.BY_VALUE, true);
         this.bytesMax = Math.min(spill.bytesInMemory(), context.room().share());
     }
@@ -49,10 +49,7 @@ public final class DistinctTexts {
         if (bytes > bytesMax) {
             makeRoom();
         }
-        if (bytes - reserved >= RESERVED_AT_ONCE) {
-            context.hold(bytes - reserved);
-            reserved = bytes;
-        }
+        held.are(bytes);
     }
 
     /** Merges equal texts; if that is not enough, moves all to disk. */

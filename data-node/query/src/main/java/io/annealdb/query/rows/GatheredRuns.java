@@ -1,10 +1,10 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.HeldBytes;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.Spill;
-import io.annealdb.query.exec.HeldBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

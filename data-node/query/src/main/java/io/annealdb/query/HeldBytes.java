@@ -1,10 +1,10 @@
-package io.annealdb.query.exec;
+package io.annealdb.query;
 
 import java.util.function.LongConsumer;
 
 /**
- * What something takes in memory, told to whoever counts it: not each byte, but as soon as it is
- * worth a notice. For one thread.
+ * What something takes in memory, reported to whoever counts it: not each byte, but as soon as it
+ * is worth a notice. For one thread.
  */
 public final class HeldBytes {
     private static final long NOTICED_BYTES = 64 << 10;
@@ -20,7 +20,7 @@ public final class HeldBytes {
     }
 
     /** Whether it is worth a notice that so much is taken altogether. */
-    boolean isDue(long bytes) {
+    public boolean isDue(long bytes) {
         return bytes - notified >= NOTICED_BYTES;
     }
 

@@ -163,7 +163,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     /**
-     * * Whether groups would be as large again when they are read: then writing them gains nothing.
+     * Whether groups would be as large again when they are read: then writing them gains nothing.
      */
     private boolean hasFewLarge() {
         return groups().states().pickedBytes() / Math.max(1, groups().size())

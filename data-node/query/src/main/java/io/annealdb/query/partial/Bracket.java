@@ -21,7 +21,8 @@ final class Bracket implements RankSearch.Sink {
     private final long greatest;
     private final long[] copied;
     private long before;
-    private long within;
+    private int within;
+    private boolean anyCounted;
 
     /**
      * @param sample not empty; its keys are moved
@@ -44,7 +45,7 @@ final class Bracket implements RankSearch.Sink {
     @Override
     public void listed(long[] keys, int length) {
         int less = 0;
-        int size = (int) within;
+        int size = within;
         for (int at = 0; at < length; at++) {
             long key = keys[at];
             // Without a branch: which side of a median a key is on cannot be predicted.
@@ -57,17 +58,10 @@ final class Bracket implements RankSearch.Sink {
         within = size;
     }
 
+    /** A sample says nothing of counted keys, so a source that has some gives none. */
     @Override
     public void counted(long[] pairs, int length) {
-        for (int at = 0; at < length; at += 2) {
-            if (pairs[at] < least) {
-                before += pairs[at + 1];
-            } else if (pairs[at] <= greatest) {
-                int from = (int) Math.min(within, copied.length);
-                within += pairs[at + 1];
-                Arrays.fill(copied, from, (int) Math.min(within, copied.length), pairs[at]);
-            }
-        }
+        anyCounted |= length > 0;
     }
 
     /** How many keys are less than all that were copied. */
@@ -79,7 +73,11 @@ final class Bracket implements RankSearch.Sink {
      * After the pass: the keys, unless the sample was misleading about the place or their number.
      */
     Optional<long[]> keysAround(long place) {
-        boolean found = within <= copied.length && before <= place && place < before + within;
-        return found ? Optional.of(Arrays.copyOf(copied, (int) within)) : Optional.empty();
+        boolean found =
+                !anyCounted
+                        && within <= copied.length
+                        && before <= place
+                        && place < before + within;
+        return found ? Optional.of(Arrays.copyOf(copied, within)) : Optional.empty();
     }
 }

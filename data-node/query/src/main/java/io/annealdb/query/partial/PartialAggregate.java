@@ -45,15 +45,15 @@ public interface PartialAggregate {
         return 0;
     }
 
+    /** Writes down these values. */
+    default void spill(int slot, Spill spill) {}
+
     /**
      * Has the slots that list very many values write them to disk, also those that are to come.
      * Lists that grow and are written again and again would survive young collections, and cost the
      * collector more than the query costs.
      */
     default void streamLongLists(Spill spill) {}
-
-    /** Writes down these values. */
-    default void spill(int slot, Spill spill) {}
 
     /** Writes a slot for {@link #load}, since memory has no room for all. */
     void save(int slot, ByteWriter out);

@@ -1,7 +1,6 @@
 package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -153,14 +152,8 @@ class ManyGroupsTest {
 
     private String answer(
             FakeCluster cluster, String statement, QueryLimits limits, long bytesMax) {
-        QueryMemory little = new QueryMemory(bytesMax, bytesMax / 2, new SpillFolder(folder, 0));
-        String answer;
-        try (QueryMemory.Room room = little.enter()) {
-            QueryContext context =
-                    new QueryContext("db", null, Answer.NOW, limits, () -> false, room, note -> {});
-            answer = Answer.of(cluster, statement, context);
-        }
-        assertThatCode(() -> little.enter().take(bytesMax)).doesNotThrowAnyException();
+        String answer =
+                LittleMemory.answer(cluster, statement, limits, bytesMax, bytesMax / 2, folder);
         assertThat(cluster.allClosed()).isTrue();
         return answer;
     }

@@ -1,7 +1,6 @@
 package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -127,14 +126,6 @@ class RowsOnDiskTest {
     }
 
     private String answer(FakeCluster cluster, String statement, long share, QueryLimits limits) {
-        QueryMemory little = new QueryMemory(BYTES_MAX, share, new SpillFolder(folder, 0));
-        String answer;
-        try (QueryMemory.Room room = little.enter()) {
-            QueryContext context =
-                    new QueryContext("db", null, Answer.NOW, limits, () -> false, room, note -> {});
-            answer = Answer.of(cluster, statement, context);
-        }
-        assertThatCode(() -> little.enter().take(BYTES_MAX)).doesNotThrowAnyException();
-        return answer;
+        return LittleMemory.answer(cluster, statement, limits, BYTES_MAX, share, folder);
     }
 }

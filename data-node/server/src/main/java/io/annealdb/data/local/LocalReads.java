@@ -26,6 +26,7 @@ import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardView;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -155,15 +156,32 @@ public final class LocalReads implements ShardReads {
         }
         try {
             Shard shard = shards.open(image, place.get());
-            if (!asItIs) {
-                checkWhole(shard, owner.get());
+            if (asItIs) {
+                return opened.of(shard);
             }
-            return opened.of(shard);
+            checkWhole(shard, owner.get());
+            return ifStillWhole(shard, opened.of(shard));
         } catch (DamagedException e) {
             throw damaged(id, e);
         } catch (IOException e) {
             throw new RefusedException("shard " + id + " on node " + self + ": " + e);
         }
+    }
+
+    /** A shard at rest is opened by its first read, which may find that something is gone. */
+    private <T> T ifStillWhole(Shard shard, T read) throws IOException {
+        if (shard.health() == ShardHealth.WHOLE) {
+            return read;
+        }
+        if (read instanceof Closeable pins) {
+            pins.close();
+        }
+        throw notWhole(shard.spec().id(), shard.trouble());
+    }
+
+    private RefusedException notWhole(ShardId id, String trouble) {
+        return new RefusedException(
+                "shard " + id + " on node " + self + " is not whole: " + trouble);
     }
 
     /**
@@ -191,8 +209,7 @@ public final class LocalReads implements ShardReads {
         }
         String trouble = trouble(shard);
         if (!trouble.isEmpty()) {
-            throw new RefusedException(
-                    "shard " + id + " on node " + self + " is not whole: " + trouble);
+            throw notWhole(id, trouble);
         }
         List<NodeId> holders = behind.apply(id);
         if (!holders.isEmpty()) {

@@ -7,8 +7,6 @@ import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
-import io.annealdb.proto.DataNodeProto;
-import io.annealdb.proto.DatabaseProto;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.OwnerProto;
 import io.annealdb.proto.RetentionPolicyProto;
@@ -48,53 +46,8 @@ class OwnedShardsTest {
         shards = new OwnedShards(engine, SELF);
     }
 
-    /**
-     * @param owners of the shard; none: its group is dropped
-     * @param heldBelow shards below, if placed here, this node has held
-     */
     private ClusterImage image(long heldBelow, int... owners) {
-        ShardProto.Builder shard =
-                ShardProto.newBuilder().setId(5).setGridWindows(64).setGridBuckets(64);
-        for (int owner : owners) {
-            shard.addOwners(OwnerProto.newBuilder().setNodeId(owner));
-        }
-        RetentionPolicyProto.Builder policy =
-                RetentionPolicyProto.newBuilder()
-                        .setName("autogen")
-                        .setGroupDuration(1_000_000)
-                        .setReplication(1);
-        if (owners.length > 0) {
-            policy.addGroups(
-                    ShardGroupProto.newBuilder()
-                            .setId(3)
-                            .setStart(0)
-                            .setEnd(1_000_000)
-                            .addShards(shard));
-        }
-        return ClusterImage.fromProto(
-                ImageProto.newBuilder()
-                        .setClusterId("c")
-                        .setVersion(7)
-                        .setNextNodeId(4)
-                        .setNextGroupId(4)
-                        .setNextShardId(6)
-                        .setNextRepairId(1)
-                        .setNextDatabaseId(2)
-                        .addDataNodes(
-                                DataNodeProto.newBuilder()
-                                        .setId(1)
-                                        .setName("data-1")
-                                        .setIncarnation(1)
-                                        .setFolderIncarnation(1)
-                                        .setFolderId(engine.folderId().toString())
-                                        .setHeldBelow(heldBelow))
-                        .addDatabases(
-                                DatabaseProto.newBuilder()
-                                        .setId(1)
-                                        .setName("db")
-                                        .setDefaultPolicy("autogen")
-                                        .addPolicies(policy))
-                        .build());
+        return OneShardImage.of(engine.folderId(), heldBelow, owners);
     }
 
     private Shard shard() {

@@ -287,6 +287,23 @@ public final class BlockFile extends PinnedFile {
     }
 
     /**
+     * Reads the two ends of a file alone.
+     *
+     * @param bytes the length that it should have
+     * @throws DamagedException if it has another, or does not begin and end as a block file
+     */
+    public static FileSummary summaryOf(Directory directory, String path, long bytes)
+            throws IOException {
+        try (Directory.ReadFile file = directory.open(path)) {
+            if (file.size() != bytes) {
+                throw new DamagedException(
+                        path + " has " + file.size() + " bytes instead of " + bytes);
+            }
+            return FileEnds.read(path, file, bytes).summary();
+        }
+    }
+
+    /**
      * Opens a file that this node has just written: its series need not be looked up by their keys.
      *
      * @param ids as {@link BlockFileWriter.Written#series} has them

@@ -38,6 +38,9 @@ final class HeldShards {
     /** Threads that help to open shards at a start; each holds a log in memory. */
     private static final int OPENING_HELPERS = 3;
 
+    /** The newest shards, which writes and dashboards want first. */
+    static final int OPENED_AT_START = 8;
+
     private record Unopened(ShardList.Entry entry, String why, Cooldown tried) {}
 
     private final EngineOptions options;
@@ -110,7 +113,11 @@ final class HeldShards {
         return unopened.size();
     }
 
-    /** At the start: opens all that are listed, after what unfinished ones have left is gone. */
+    /**
+     * At the start: holds all that are listed, after what unfinished ones have left is gone. Opens
+     * the newest, and those with rows to replay or with anything unusual; {@link ShardChecks} opens
+     * the others later.
+     */
     void start(Scheduler scheduler) throws IOException {
         try {
             unlisted.sweep(list.entries());
@@ -124,20 +131,23 @@ final class HeldShards {
 
     /** Several at a time: replaying a log is work for the processor. */
     private void openTogether(List<ShardList.Entry> entries, Scheduler scheduler) {
-        SharedWork<Boolean> openings =
-                new SharedWork<>(
-                        entries.stream()
-                                .<Callable<Boolean>>map(each -> () -> opens(each))
-                                .toList());
+        int firstOpened = entries.size() - Math.min(OPENED_AT_START, options.openShardsMax());
+        List<Callable<Boolean>> tasks = new ArrayList<>();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            ShardList.Entry entry = entries.get(i);
+            boolean mayRest = i < firstOpened;
+            tasks.add(() -> opens(entry, mayRest));
+        }
+        SharedWork<Boolean> openings = new SharedWork<>(tasks);
         for (int helper = 0; helper < Math.min(OPENING_HELPERS, entries.size() - 1); helper++) {
             scheduler.execute(openings::help);
         }
         openings.finish();
     }
 
-    private boolean opens(ShardList.Entry entry) {
+    private boolean opens(ShardList.Entry entry, boolean mayRest) {
         try {
-            openHeld(entry);
+            openHeld(entry, mayRest);
             return true;
         } catch (IOException e) {
             LOG.error("The node goes on without shard {}: {}", entry.spec().id(), e.getMessage());
@@ -145,12 +155,20 @@ final class HeldShards {
         }
     }
 
-    /** Opens a shard of the list once, or remembers why that is not possible now. */
     private HeldShard openHeld(ShardList.Entry entry) throws IOException {
+        return openHeld(entry, false);
+    }
+
+    /**
+     * Opens a shard of the list once, or remembers why that is not possible now.
+     *
+     * @param mayRest whether it stays closed if it needs no opening
+     */
+    private HeldShard openHeld(ShardList.Entry entry, boolean mayRest) throws IOException {
         ShardId id = entry.spec().id();
         try {
             HeldShard shard = held(entry);
-            if (entry.hasFolders() || journal.mayHold(id)) {
+            if (journal.mayHold(id) || entry.hasFolders() && !(mayRest && shard.restUnopened())) {
                 shard.opened();
                 shard.rest();
             }

@@ -232,9 +232,10 @@ public final class LocalEngine implements Engine {
         sweep.end(holders);
     }
 
-    /** Closes the files of shards that nobody uses. */
+    /** Closes the files of shards that nobody uses, and looks after those that rest. */
     void letRest() {
         IdleShards.close(shards.all(), open, options);
+        ShardChecks.checkSome(shards.all(), metrics);
         coldMerges.look();
     }
 

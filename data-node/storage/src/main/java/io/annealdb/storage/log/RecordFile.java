@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
  * lock; {@link #force} is for any thread.
  */
 public final class RecordFile implements Closeable {
-    static final int HEADER_BYTES = 17;
+    public static final int HEADER_BYTES = 17;
 
     /** A record's payload stands so far behind its begin. */
     public static final int RECORD_HEAD_BYTES = 13;

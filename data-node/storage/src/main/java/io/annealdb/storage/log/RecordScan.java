@@ -33,6 +33,11 @@ public record RecordScan(long goodEnd, long size, String damage, long previous, 
         return !damage.isEmpty();
     }
 
+    /** Whether it has its header, and nothing but whole records after it. */
+    public boolean isWhole() {
+        return goodEnd > 0 && !damaged() && !torn();
+    }
+
     public boolean torn() {
         return goodEnd < size;
     }

@@ -192,16 +192,32 @@ public final class ShardLog implements Closeable {
         return directory.list(folder).stream().anyMatch(name -> number(name) >= 0);
     }
 
+    /** Whether a shard's log is as a flush leaves it: its first segment alone, without a record. */
+    public static boolean isEmpty(Directory directory, String folder, long first)
+            throws IOException {
+        List<String> names = directory.list(folder);
+        return names.size() == 1
+                && number(names.get(0)) == first
+                && isHeaderAlone(directory, folder + "/" + names.get(0))
+                && RecordScan.scan(
+                                directory,
+                                folder + "/" + names.get(0),
+                                LogFormat.SHARD_LOG,
+                                (kind, payload, position) -> {})
+                        .isWhole();
+    }
+
+    private static boolean isHeaderAlone(Directory directory, String path) throws IOException {
+        try (Directory.ReadFile segment = directory.open(path)) {
+            return segment.size() <= RecordFile.HEADER_BYTES;
+        }
+    }
+
     /** Whether there is anything but segments without a record. */
     public static boolean anyRecord(Directory directory, String folder) throws IOException {
         for (String name : directory.list(folder)) {
-            if (number(name) < 0) {
+            if (number(name) < 0 || !isHeaderAlone(directory, folder + "/" + name)) {
                 return true;
-            }
-            try (Directory.ReadFile segment = directory.open(folder + "/" + name)) {
-                if (segment.size() > RecordFile.HEADER_BYTES) {
-                    return true;
-                }
             }
         }
         return false;

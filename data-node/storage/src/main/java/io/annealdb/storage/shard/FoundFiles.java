@@ -46,10 +46,8 @@ final class FoundFiles {
         return free;
     }
 
-    /**
-     * What the manifest does not name is not there: left by a crash it goes, unknown it is kept.
-     */
-    void sweep(Manifest manifest) throws IOException {
+    /** The names that a data folder with this manifest may hold. */
+    static Set<String> expected(Manifest manifest) {
         Set<String> named = new HashSet<>();
         for (Manifest.Entry file : manifest.files()) {
             named.add(file.name());
@@ -58,6 +56,14 @@ final class FoundFiles {
         named.add(DeleteLog.name(manifest.deletes()));
         named.addAll(Set.of(Manifest.NAME, SettlingState.NAME, Quarantine.FOLDER));
         named.add(IncomingFile.FOLDER);
+        return named;
+    }
+
+    /**
+     * What the manifest does not name is not there: left by a crash it goes, unknown it is kept.
+     */
+    void sweep(Manifest manifest) throws IOException {
+        Set<String> named = expected(manifest);
         for (String name : directory.list(dataFolder)) {
             if (named.contains(name)) {
                 continue;

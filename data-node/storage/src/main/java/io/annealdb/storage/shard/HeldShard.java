@@ -61,6 +61,7 @@ public final class HeldShard implements Shard {
     private volatile long lastWriteMillis; // the same
     private volatile boolean read; // since it was opened
     private int users;
+    private volatile boolean unchecked; // it rests as the start found it
     private boolean openedBefore;
     private boolean gone;
 
@@ -89,6 +90,7 @@ public final class HeldShard implements Shard {
         if (open == null) {
             open = opener.open(spec, new ShardOpening(spec, services, condition, openedBefore));
             openedBefore = true;
+            unchecked = false;
             open.takeIntoUse();
             unused = 0;
         }
@@ -140,6 +142,38 @@ public final class HeldShard implements Shard {
     /** Opens it, if that is not done; whoever works with the result must be the only one. */
     public LocalShard opened() throws IOException {
         return use(shard -> shard);
+    }
+
+    /**
+     * At the start: lets it rest without having been open, if all its rows are in files and nothing
+     * there looks wrong. The footers of these files remain to be {@linkplain #check checked}.
+     *
+     * @return false if it has to be opened
+     */
+    public boolean restUnopened() {
+        if (health() == ShardHealth.WHOLE) {
+            RestReader.read(services.root(), spec)
+                    .ifPresent(
+                            found -> {
+                                rest = found;
+                                unchecked = true;
+                            });
+        }
+        return unchecked;
+    }
+
+    /** Whether it has not been open since {@link #restUnopened}, nor has that been tried. */
+    public boolean isUnchecked() {
+        return unchecked;
+    }
+
+    /** Opens it, which checks its files, and lets it rest again. */
+    public synchronized void check() throws IOException {
+        if (unchecked && !gone) {
+            unchecked = false;
+            look(shard -> shard);
+            rest();
+        }
     }
 
     /**

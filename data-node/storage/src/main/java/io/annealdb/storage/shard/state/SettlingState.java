@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public record SettlingState(Optional<Fence> fence, List<Answer> answers, SettledCells settled) {
     public static final String NAME = "settled";
-    static final SettlingState NOTHING =
+    public static final SettlingState NOTHING =
             new SettlingState(Optional.empty(), List.of(), SettledCells.NONE);
     private static final LogFormat FORMAT = new LogFormat("ANST", 1);
 
@@ -158,7 +158,7 @@ public record SettlingState(Optional<Fence> fence, List<Answer> answers, Settled
     /**
      * @throws DamagedException if it is not whole
      */
-    static SettlingState read(Directory directory, String folder) throws IOException {
+    public static SettlingState read(Directory directory, String folder) throws IOException {
         String path = folder + "/" + NAME;
         byte[] payload = ChecksummedFile.read(directory, path, FORMAT);
         try {

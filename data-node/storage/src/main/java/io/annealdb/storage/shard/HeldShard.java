@@ -60,6 +60,7 @@ public final class HeldShard implements Shard {
     private volatile long blocksRead; // before it rested last
     private volatile long lastWriteMillis; // the same
     private volatile boolean read; // since it was opened
+    private boolean used; // since it was opened, for more than a look
     private int users;
     private volatile boolean unchecked; // it rests as the start found it
     private boolean openedBefore;
@@ -93,7 +94,9 @@ public final class HeldShard implements Shard {
             unchecked = false;
             open.takeIntoUse();
             unused = 0;
+            used = false;
         }
+        used |= counts;
         users++;
         unused = counts ? 0 : unused;
         return open;
@@ -119,6 +122,25 @@ public final class HeldShard implements Shard {
     /** What the node itself asks every shard now and then: no reason to keep files open. */
     private <T> T look(Use<T> use) throws IOException {
         return use(use, false);
+    }
+
+    /**
+     * As {@link #look}, for what {@link Rest} keeps: a shard that is opened for it is closed at
+     * once, since whoever asks goes through all shards faster than idle ones are closed.
+     */
+    private <T> T lookAndRest(Use<T> use) throws IOException {
+        boolean rested = !isOpen();
+        T found = look(use);
+        if (rested) {
+            restUnlessInUse();
+        }
+        return found;
+    }
+
+    private synchronized void restUnlessInUse() {
+        if (!used) {
+            rest();
+        }
     }
 
     private void work(Work work) throws IOException {
@@ -171,8 +193,7 @@ public final class HeldShard implements Shard {
     public synchronized void check() throws IOException {
         if (unchecked && !gone) {
             unchecked = false;
-            look(shard -> shard);
-            rest();
+            lookAndRest(shard -> shard);
         }
     }
 
@@ -215,7 +236,7 @@ public final class HeldShard implements Shard {
     /** Numbers of all series that the shard holds something of; it may be opened to say so. */
     public RoaringBitmap seriesIds() throws IOException {
         Optional<RoaringBitmap> known = atRest().flatMap(Rest::series);
-        return known.isPresent() ? known.get() : look(LocalShard::seriesIds);
+        return known.isPresent() ? known.get() : lookAndRest(LocalShard::seriesIds);
     }
 
     /** The same, if all of them are visible and it need not be opened to say so. */
@@ -379,7 +400,7 @@ public final class HeldShard implements Shard {
     @Override
     public ShardRoot root() throws IOException {
         Optional<ShardRoot> known = atRest().flatMap(Rest::root);
-        return known.isPresent() ? known.get() : look(LocalShard::root);
+        return known.isPresent() ? known.get() : lookAndRest(LocalShard::root);
     }
 
     @Override

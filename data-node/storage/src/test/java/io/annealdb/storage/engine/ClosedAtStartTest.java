@@ -64,6 +64,17 @@ class ClosedAtStartTest {
     }
 
     @Test
+    void aShardThatIsOpenedForItsRootOrItsSeriesIsClosedAtOnce() throws IOException {
+        fixture.restart();
+        assertThat(shard().root()).isEqualTo(fixture.model.root());
+        assertThat(shard().isOpen()).isFalse();
+
+        fixture.restart();
+        assertThat(shard().seriesIds().isEmpty()).isFalse();
+        assertThat(shard().isOpen()).isFalse();
+    }
+
+    @Test
     void rowsInTheLogAreReplayedAtTheStart() throws IOException {
         fixture.store(10);
         fixture.crash();

@@ -19,6 +19,26 @@ final class LaneRanges {
         double number(long bits) {
             return type == FieldType.FLOAT ? Double.longBitsToDouble(bits) : bits;
         }
+
+        /**
+         * Clears the bits of the rows whose values are not in the range.
+         *
+         * @param values null if the run has none in this lane
+         * @return how many bits are left
+         */
+        int keep(long[] values, int size, long[] kept) {
+            int count = 0;
+            for (int word = 0; word < kept.length; word++) {
+                long inRange = 0;
+                int end = values == null ? 0 : Math.min(size, (word + 1) * Long.SIZE);
+                for (int row = word * Long.SIZE; row < end; row++) {
+                    inRange |= (range.holds(number(values[row])) ? 1L : 0L) << row;
+                }
+                kept[word] &= inRange;
+                count += Long.bitCount(kept[word]);
+            }
+            return count;
+        }
     }
 
     private final List<LaneRange> ranges = new ArrayList<>();
@@ -65,21 +85,20 @@ final class LaneRanges {
         return false;
     }
 
-    /** Which of the rows left of a loaded run are wanted, in their order. */
+    /** Which of the rows left of a loaded run are wanted, in their order; there must be a range. */
     int[] rows(Run run, int size) {
-        int[] kept = new int[size];
-        Arrays.setAll(kept, row -> row);
-        int count = size;
+        long[] kept = new long[(size + Long.SIZE - 1) / Long.SIZE];
+        Arrays.fill(kept, -1);
+        int count = 0;
         for (LaneRange each : ranges) {
-            long[] values = run.values(each.lane);
-            int left = 0;
-            for (int i = 0; i < count && values != null; i++) {
-                if (each.range.holds(each.number(values[kept[i]]))) {
-                    kept[left++] = kept[i];
-                }
-            }
-            count = left;
+            count = each.keep(run.values(each.lane), size, kept);
         }
-        return Arrays.copyOf(kept, count);
+        int[] rows = new int[count];
+        for (int word = 0, next = 0; word < kept.length; word++) {
+            for (long bits = kept[word]; bits != 0; bits &= bits - 1) {
+                rows[next++] = word * Long.SIZE + Long.numberOfTrailingZeros(bits);
+            }
+        }
+        return rows;
     }
 }

@@ -37,6 +37,23 @@ public final class AppendOnlyTable<E> {
     }
 
     /**
+     * As {@link #first}, for many hashes. In a large table each slot is a miss of the processor's
+     * cache: a loop that only reads them waits for several at a time.
+     */
+    public void firstOfEach(int[] hashes, E[] into) {
+        long[] table = slots;
+        int mask = table.length - 1;
+        long[] found = new long[hashes.length];
+        for (int i = 0; i < hashes.length; i++) {
+            found[i] = (long) SLOTS.getAcquire(table, hashes[i] & mask);
+        }
+        for (int i = 0; i < hashes.length; i++) {
+            boolean isFirst = found[i] != FREE && (int) (found[i] >>> Integer.SIZE) == hashes[i];
+            into[i] = isFirst ? element((int) found[i] - 1) : first(hashes[i]);
+        }
+    }
+
+    /**
      * The first element with a hash that is wanted; null if there is none.
      *
      * @param wanted null for any

@@ -28,6 +28,10 @@ class AppendOnlyTableTest {
             assertThat(table.find(hash.applyAsInt(number), wanted::equals))
                     .isEqualTo(number < 1000 ? wanted : null);
         }
+        int[] hashes = IntStream.range(0, 2000).map(hash).toArray();
+        Integer[] first = new Integer[hashes.length];
+        table.firstOfEach(hashes, first);
+        assertThat(first).isEqualTo(IntStream.of(hashes).mapToObj(table::first).toArray());
         List<Integer> all = new ArrayList<>();
         table.forEach(all::add);
         assertThat(all).isEqualTo(IntStream.range(0, 1000).boxed().toList());

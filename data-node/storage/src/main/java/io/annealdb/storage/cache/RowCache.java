@@ -103,9 +103,14 @@ public final class RowCache {
 
     /** What the cache holds of each series of a batch, null where nothing; for any thread. */
     public CachedSeries[] held(Rows batch) {
-        CachedSeries[] seriesOf = new CachedSeries[batch.seriesCount()];
+        int[] hashes = new int[batch.seriesCount()];
+        for (int number = 0; number < hashes.length; number++) {
+            hashes[number] = batch.seriesAt(number).hashCode();
+        }
+        CachedSeries[] seriesOf = new CachedSeries[hashes.length];
+        series.firstOfEach(hashes, seriesOf);
         for (int number = 0; number < seriesOf.length; number++) {
-            seriesOf[number] = held(batch.seriesAt(number));
+            seriesOf[number] = withKey(batch.seriesAt(number), seriesOf[number]);
         }
         return seriesOf;
     }
@@ -289,7 +294,13 @@ public final class RowCache {
 
     /** What the cache holds of a series; null if nothing. */
     public CachedSeries held(SeriesKey key) {
-        CachedSeries first = series.first(key.hashCode());
+        return withKey(key, series.first(key.hashCode()));
+    }
+
+    /**
+     * @param first of those with the key's hash; null if there is none
+     */
+    private CachedSeries withKey(SeriesKey key, CachedSeries first) {
         return first == null || first.key().equals(key)
                 ? first
                 : series.find(key.hashCode(), other -> other.key().equals(key));

@@ -83,6 +83,22 @@ class ClusterReportTest {
     }
 
     @Test
+    void noRepairIsAdvisedWhereNoCopyIsWhole() {
+        ReportFixture cluster = new ReportFixture();
+        for (int node = 1; node <= 3; node++) {
+            ShardHealthProto copy = node == 1 ? ShardHealthProto.DAMAGED : ShardHealthProto.MISSING;
+            cluster.holds(node, copy, 5).liveness(node, "alive");
+        }
+        assertThat(problems(cluster))
+                .filteredOn(problem -> problem.contains("shard 7"))
+                .singleElement()
+                .asString()
+                .startsWith("No owner has a whole copy of shard 7")
+                .contains("repair start --shard 7 --accept-loss", "anneal restore")
+                .endsWith("Next: anneal shards");
+    }
+
+    @Test
     void whyBackgroundRepairDoesNotRunIsSaid() {
         ReportFixture cluster = equal().says(PeerReply.newBuilder());
         assertThat(problems(cluster.repairing(RepairConfigProto.newBuilder())))

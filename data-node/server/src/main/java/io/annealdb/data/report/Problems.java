@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 /** Finds in reports what an operator should do something about. */
 final class Problems {
     private static final int NAMED_MAX = 8;
+    private static final String MISSING = "missing";
+    private static final String DAMAGED = "damaged";
     private static final String SILENT =
             "does not answer: it has ended, hangs, or is cut off."
                     + " Look at its log, and start it again on its machine";
@@ -146,9 +148,13 @@ final class Problems {
     }
 
     private static void shards(List<ClusterReport.Shard> shards, List<Problem> found) {
-        copies(shards, "missing", " lost copies of ", ": look at what happened to the data folder")
+        List<Long> lost = ids(shards, Problems::hasNoWholeCopy);
+        if (!lost.isEmpty()) {
+            found.add(noWholeCopy(lost));
+        }
+        copies(shards, MISSING, " lost copies of ", ": look at what happened to the data folder")
                 .ifPresent(found::add);
-        copies(shards, "damaged", " damaged files of ", ": the log names them; look at the disk")
+        copies(shards, DAMAGED, " damaged files of ", ": the log names them; look at the disk")
                 .ifPresent(found::add);
         Predicate<ClusterReport.Shard> isDiverged = shard -> shard.health().equals("diverged");
         List<Long> diverged = ids(shards, isDiverged);
@@ -175,7 +181,29 @@ final class Problems {
         }
     }
 
-    /** Names the owners whose copies are in a state, and the shards. */
+    /** An owner that is away may have a whole one. */
+    private static boolean hasNoWholeCopy(ClusterReport.Shard shard) {
+        return shard.health().equals(MISSING)
+                && shard.shard().owners().stream()
+                        .allMatch(copy -> Set.of(MISSING, DAMAGED).contains(copy.state()));
+    }
+
+    /**
+     * The loss is accepted shard by shard: for all at once it would take in those that are away.
+     */
+    private static Problem noWholeCopy(List<Long> ids) {
+        return Problem.bad(
+                "No owner has a whole copy of "
+                        + named(ids)
+                        + ", so no repair can bring back what is gone. Put back a data folder that"
+                        + " has it. Only if there is none: anneal repair start --shard "
+                        + ids.get(0)
+                        + " --accept-loss serves what is left, and anneal restore adds what a"
+                        + " backup has",
+                "anneal shards");
+    }
+
+    /** Names the owners whose copies are in a state and can be repaired, and the shards. */
     private static Optional<Problem> copies(
             List<ClusterReport.Shard> shards, String state, String what, String advice) {
         Function<ClusterReport.Shard, Stream<String>> owners =
@@ -185,7 +213,8 @@ final class Problems {
                                 .map(ShardsReport.OwnerCopy::node);
         Predicate<ClusterReport.Shard> concerned =
                 shard ->
-                        shard.health().equals("missing")
+                        shard.health().equals(MISSING)
+                                && !hasNoWholeCopy(shard)
                                 && owners.apply(shard).findAny().isPresent();
         List<Long> ids = ids(shards, concerned);
         return ids.isEmpty()

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.query.Spill;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.partial.PickedRow;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -22,7 +23,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
             Aggregation what,
             PickedRow beside,
             Spill spill,
-            List<GroupRuns.Run> runs,
+            List<SpilledBlocks> runs,
             boolean ascending) {
         this.what = what;
         this.beside = beside;
@@ -69,13 +70,13 @@ final class GroupMerge implements Iterator<HeldGroups> {
 
     /** Goes through one run. */
     private final class Cursor {
-        private final GroupRuns.Run run;
+        private final SpilledBlocks run;
         private final int place;
         private int blocksRead;
         private HeldGroups block = new HeldGroups(what, beside);
         private int group;
 
-        Cursor(GroupRuns.Run run, int place) {
+        Cursor(SpilledBlocks run, int place) {
             this.run = run;
             this.place = place;
         }
@@ -99,14 +100,13 @@ final class GroupMerge implements Iterator<HeldGroups> {
             }
             int next = ascending ? blocksRead : run.size() - 1 - blocksRead;
             blocksRead++;
-            block = read(run.block(next, spill));
+            block = read(run.block(next));
             group = ascending ? 0 : block.size() - 1;
             return true;
         }
 
-        private HeldGroups read(byte[] bytes) {
+        private HeldGroups read(ByteReader in) {
             HeldGroups groups = new HeldGroups(what, beside);
-            ByteReader in = new ByteReader(bytes, 0, bytes.length);
             while (in.remaining() > 0) {
                 int next = groups.numbers().of(new GroupKey(what.tags(), in.readBlock()));
                 groups.states().load(next, in, spill);

@@ -1,13 +1,16 @@
 package io.annealdb.query.exec;
 
-import com.google.common.primitives.ImmutableLongArray;
+import com.google.common.collect.Iterators;
+import com.google.common.primitives.Longs;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.Spill;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.partial.PickedRow;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -16,9 +19,6 @@ import java.util.Map;
  * by key; {@link GroupMerge} reads all runs side by side. For one thread.
  */
 final class GroupRuns {
-    /** So many are read side by side; of more, the first are merged into one before. */
-    static final int RUNS_MAX = 64;
-
     /** One group may be as large as so many times what is held before groups are written down. */
     static final int LARGEST = 4;
 
@@ -31,25 +31,12 @@ final class GroupRuns {
     private final Aggregation what;
     private final PickedRow beside;
     private final Spill spill;
-    private final List<Run> runs = new ArrayList<>();
+
+    /** Each has groups in order of their keys. */
+    private List<SpilledBlocks> runs = new ArrayList<>();
 
     /** What large groups take in all runs: read, they are in memory again. */
     private final Map<GroupKey, Long> large = new HashMap<>();
-
-    /**
-     * Groups in order of their keys, in blocks.
-     *
-     * @param blocks where each begins, and its bytes
-     */
-    record Run(ImmutableLongArray blocks) {
-        int size() {
-            return blocks.length() / 2;
-        }
-
-        byte[] block(int block, Spill spill) {
-            return spill.read(blocks.get(2 * block), (int) blocks.get(2 * block + 1));
-        }
-    }
 
     GroupRuns(Aggregation what, PickedRow beside, Spill spill) {
         this.what = what;
@@ -65,13 +52,11 @@ final class GroupRuns {
     void add(HeldGroups groups) {
         for (int group = 0; group < groups.size(); group++) {
             long bytes = groups.states().readBytes(group);
-            if (bytes > spill.bytesInMemory() / RUNS_MAX) {
+            if (bytes > spill.bytesInMemory() / SpilledBlocks.MERGED_MAX) {
                 addLarge(groups.numbers().key(group), bytes);
             }
         }
-        Writer run = new Writer();
-        run.add(groups);
-        Run written = run.end();
+        SpilledBlocks written = write(Iterators.singletonIterator(groups));
         if (written.size() > 0) {
             runs.add(written);
         }
@@ -101,59 +86,37 @@ final class GroupRuns {
      * @param ascending the order of their keys in which they come
      */
     GroupMerge merged(boolean ascending) {
-        while (runs.size() > RUNS_MAX) {
-            List<Run> first = runs.subList(0, RUNS_MAX);
-            GroupMerge merge = merge(first, true);
-            Writer run = new Writer();
-            while (merge.hasNext()) {
-                run.add(merge.next());
-            }
-            first.clear();
-            runs.add(0, run.end());
-        }
+        runs = SpilledBlocks.fewer(runs, some -> write(merge(some, true)));
         return merge(runs, ascending);
     }
 
-    private GroupMerge merge(List<Run> some, boolean ascending) {
-        return new GroupMerge(what, beside, spill, List.copyOf(some), ascending);
+    private GroupMerge merge(List<SpilledBlocks> some, boolean ascending) {
+        return new GroupMerge(what, beside, spill, some, ascending);
     }
 
-    /** Writes one run. */
-    private final class Writer {
-        private final ImmutableLongArray.Builder blocks = ImmutableLongArray.builder();
-        private final ByteWriter block = new ByteWriter(BLOCK_BYTES_MIN);
-        private final long blockBytes =
-                Math.max(
-                        BLOCK_BYTES_MIN,
-                        Math.min(BLOCK_BYTES_MAX, spill.bytesInMemory() / BLOCK_SHARE));
+    /**
+     * @param parts each with keys after all of the one before
+     */
+    private SpilledBlocks write(Iterator<HeldGroups> parts) {
+        long blockBytes = spill.bytesInMemory() / BLOCK_SHARE;
+        SpilledBlocks.Writer run =
+                new SpilledBlocks.Writer(
+                        spill,
+                        (int) Longs.constrainToRange(blockBytes, BLOCK_BYTES_MIN, BLOCK_BYTES_MAX));
+        parts.forEachRemaining(groups -> write(groups, run));
+        return run.end();
+    }
 
-        /** Adds groups with keys after all that were added. */
-        void add(HeldGroups groups) {
-            GroupKey[] keys = groups.numbers().keys();
-            KeySort.sort(keys, GroupKey::bytes);
-            for (GroupKey key : keys) {
-                int group = groups.numbers().find(key);
-                if (groups.states().hasRows(group)) {
-                    block.writeBlock(key.bytes());
-                    groups.states().save(group, block, spill);
-                    if (block.size() >= blockBytes) {
-                        endBlock();
-                    }
-                }
+    private void write(HeldGroups groups, SpilledBlocks.Writer run) {
+        GroupKey[] keys = groups.numbers().keys();
+        KeySort.sort(keys, GroupKey::bytes);
+        for (GroupKey key : keys) {
+            int group = groups.numbers().find(key);
+            if (groups.states().hasRows(group)) {
+                ByteWriter record = run.record();
+                record.writeBlock(key.bytes());
+                groups.states().save(group, record, spill);
             }
-        }
-
-        private void endBlock() {
-            blocks.add(spill.append(block.array(), block.size()));
-            blocks.add(block.size());
-            block.clear();
-        }
-
-        Run end() {
-            if (block.size() > 0) {
-                endBlock();
-            }
-            return new Run(blocks.build());
         }
     }
 }

@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
@@ -38,7 +39,7 @@ final class GroupStates {
      * Part of what a statement may hold from which on a group is large: so much of each run of
      * groups may be in memory when these are merged.
      */
-    private static final int LARGE = GroupRuns.RUNS_MAX;
+    private static final int LARGE = SpilledBlocks.MERGED_MAX;
 
     /** Of several points of a bucket; as in InfluxDB also where buckets go back in time. */
     private static final Comparator<PartialAggregate.Result> BY_TIME =

@@ -3,10 +3,10 @@ package io.annealdb.query.partial;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
-import com.google.common.primitives.ImmutableLongArray;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
+import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,18 +18,11 @@ import java.util.List;
  * sorted run, and all runs are read side by side. For one thread.
  */
 final class MetRuns {
-    /** So many are read side by side; of more, the first are merged into one before. */
-    private static final int RUNS_MAX = 64;
-
-    /** Read of each run at a time. */
-    private static final int BLOCK_BYTES = 16 << 10;
-
     private final Spill spill;
     private final Comparator<MetValue> order;
     private final boolean ascending;
 
-    /** Where each block of a run begins, and its bytes. */
-    private final List<ImmutableLongArray> runs = new ArrayList<>();
+    private List<SpilledBlocks> runs = new ArrayList<>();
 
     /**
      * @param ascending the statement's order of time
@@ -46,17 +39,13 @@ final class MetRuns {
 
     /** Writes down what comes in the order of these runs. */
     void add(Iterator<MetValue> sorted) {
-        ImmutableLongArray.Builder blocks = ImmutableLongArray.builder();
-        ByteWriter block = new ByteWriter(BLOCK_BYTES);
-        while (sorted.hasNext()) {
-            sorted.next().write(block);
-            if (block.size() >= BLOCK_BYTES || !sorted.hasNext()) {
-                blocks.add(spill.append(block.array(), block.size()));
-                blocks.add(block.size());
-                block.clear();
-            }
-        }
-        runs.add(blocks.build());
+        runs.add(write(sorted));
+    }
+
+    private SpilledBlocks write(Iterator<MetValue> sorted) {
+        SpilledBlocks.Writer run = new SpilledBlocks.Writer(spill, SpilledBlocks.BLOCK_BYTES);
+        sorted.forEachRemaining(value -> value.write(run.record()));
+        return run.end();
     }
 
     /** Takes in the runs of the same statement. */
@@ -70,18 +59,13 @@ final class MetRuns {
      * @param others that are not written down, in order
      */
     Iterator<MetValue> merged(Iterator<MetValue> others) {
-        while (runs.size() > RUNS_MAX) {
-            List<ImmutableLongArray> first = runs.subList(0, RUNS_MAX);
-            Iterator<MetValue> merge = merged(List.copyOf(first), Collections.emptyIterator());
-            first.clear();
-            add(merge);
-        }
+        runs = SpilledBlocks.fewer(runs, some -> write(merged(some, Collections.emptyIterator())));
         return merged(runs, others);
     }
 
-    private Iterator<MetValue> merged(List<ImmutableLongArray> some, Iterator<MetValue> others) {
+    private Iterator<MetValue> merged(List<SpilledBlocks> some, Iterator<MetValue> others) {
         List<Iterator<MetValue>> all = new ArrayList<>(List.of(others));
-        some.forEach(run -> all.add(read(run)));
+        some.forEach(run -> all.add(run.records(MetValue::read)));
         PeekingIterator<MetValue> merged =
                 Iterators.peekingIterator(Iterators.mergeSorted(all, order));
         return new AbstractIterator<>() {
@@ -99,43 +83,16 @@ final class MetRuns {
         };
     }
 
-    private Iterator<MetValue> read(ImmutableLongArray blocks) {
-        return new AbstractIterator<>() {
-            private int block;
-            private ByteReader in = new ByteReader(new byte[0], 0, 0);
-
-            @Override
-            protected MetValue computeNext() {
-                if (in.remaining() == 0) {
-                    if (block == blocks.length()) {
-                        return endOfData();
-                    }
-                    int bytes = (int) blocks.get(block + 1);
-                    in = new ByteReader(spill.read(blocks.get(block), bytes), 0, bytes);
-                    block += 2;
-                }
-                return MetValue.read(in);
-            }
-        };
-    }
-
     /** Writes where they are, for {@link #load}. */
     void save(ByteWriter out) {
         out.writeUnsigned(runs.size());
-        for (ImmutableLongArray run : runs) {
-            out.writeUnsigned(run.length());
-            run.forEach(out::writeUnsigned);
-        }
+        runs.forEach(run -> run.save(out));
     }
 
     /** Takes in runs that lie in the same spill. */
     void load(ByteReader in) {
         for (int left = in.readCount(in.remaining(), "runs"); left > 0; left--) {
-            ImmutableLongArray.Builder run = ImmutableLongArray.builder();
-            for (int more = in.readCount(in.remaining(), "blocks"); more > 0; more--) {
-                run.add(in.readUnsigned());
-            }
-            runs.add(run.build());
+            runs.add(SpilledBlocks.load(in, spill));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.annealdb.query.rows;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,7 @@ final class ExternalSort {
     private final RowOrder order;
     private final long rowsMax;
     private final QueryContext context;
-    private List<SpilledRuns> chunks = new ArrayList<>();
+    private List<SpilledBlocks> chunks = new ArrayList<>();
 
     /**
      * @param rowsMax how many rows will be looked at
@@ -31,7 +32,7 @@ final class ExternalSort {
     }
 
     /** Rows of one run that follow one another stay together. */
-    private SpilledRuns write(OrderedRows rows) {
+    private SpilledBlocks write(OrderedRows rows) {
         SpilledRuns.Writer out = new SpilledRuns.Writer(context);
         for (long left = rowsMax; left > 0 && rows.head() != null; ) {
             SeriesColumns run = rows.head().run();
@@ -53,7 +54,7 @@ final class ExternalSort {
 
     /** All that were added, from the first on each time. */
     OrderedRows rows() {
-        chunks = SpilledRuns.fewer(chunks, some -> write(new Merge(some)));
+        chunks = SpilledBlocks.fewer(chunks, some -> write(new Merge(some)));
         return new Merge(chunks);
     }
 
@@ -62,8 +63,8 @@ final class ExternalSort {
         private final SeriesCursor[] heads;
         private final LoserTree next;
 
-        Merge(List<SpilledRuns> some) {
-            readers = some.stream().map(SpilledRuns::reader).toList();
+        Merge(List<SpilledBlocks> some) {
+            readers = some.stream().map(SpilledRuns.Reader::new).toList();
             heads = new SeriesCursor[readers.size()];
             long[] first = new long[heads.length];
             for (int chunk = 0; chunk < heads.length; chunk++) {

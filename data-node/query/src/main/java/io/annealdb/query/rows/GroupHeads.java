@@ -5,6 +5,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.exec.GroupKey;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ public final class GroupHeads {
     private final Predicate<GroupKey> wanted;
     private final HeadForm form;
     private final QueryContext context;
-    private final List<SpilledRuns> spilled = new ArrayList<>();
+    private final List<SpilledBlocks> spilled = new ArrayList<>();
 
     /** Null unless a measurement is read only until it has its rows. */
     private RowFetch inBatches;

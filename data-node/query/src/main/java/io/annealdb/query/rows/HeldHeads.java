@@ -1,6 +1,7 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.KeySort;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ final class HeldHeads implements SortedGroups {
     }
 
     /** Writes all runs in their present order. */
-    SpilledRuns writeTo(SpilledRuns.Writer out) {
+    SpilledBlocks writeTo(SpilledRuns.Writer out) {
         for (Head head : heads) {
             StoredRun run = held.get(head.place);
             out.add(Runs.byColumn(run, form.types()), 0, run.times().length, 0);

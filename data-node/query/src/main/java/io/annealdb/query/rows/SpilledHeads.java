@@ -4,6 +4,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
 import java.util.ArrayList;
@@ -35,8 +36,8 @@ final class SpilledHeads implements SortedGroups {
         private final int number;
         private GroupKey group;
 
-        Chunk(SpilledRuns runs, int number) {
-            this.reader = runs.reader();
+        Chunk(SpilledBlocks runs, int number) {
+            this.reader = new SpilledRuns.Reader(runs);
             this.number = number;
         }
 
@@ -54,7 +55,7 @@ final class SpilledHeads implements SortedGroups {
      * @param bytesMax what the runs of a group may take in memory
      */
     SpilledHeads(
-            List<SpilledRuns> chunks,
+            List<SpilledBlocks> chunks,
             HeadForm form,
             Function<SeriesKey, GroupKey> groupOf,
             long bytesMax,
@@ -63,10 +64,10 @@ final class SpilledHeads implements SortedGroups {
         this.groupOf = groupOf;
         this.bytesMax = bytesMax;
         this.context = context;
-        this.next = queue(SpilledRuns.fewer(chunks, this::merge));
+        this.next = queue(SpilledBlocks.fewer(chunks, this::merge));
     }
 
-    private PriorityQueue<Chunk> queue(List<SpilledRuns> chunks) {
+    private PriorityQueue<Chunk> queue(List<SpilledBlocks> chunks) {
         Comparator<Chunk> byGroup = Comparator.comparing(chunk -> chunk.group);
         PriorityQueue<Chunk> queue =
                 new PriorityQueue<>(
@@ -78,7 +79,7 @@ final class SpilledHeads implements SortedGroups {
         return queue;
     }
 
-    private SpilledRuns merge(List<SpilledRuns> chunks) {
+    private SpilledBlocks merge(List<SpilledBlocks> chunks) {
         SpilledRuns.Writer out = new SpilledRuns.Writer(context);
         for (PriorityQueue<Chunk> queue = queue(chunks); !queue.isEmpty(); ) {
             SeriesColumns run = take(queue);

@@ -1,10 +1,8 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.ImmutableList;
-import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.query.HeldBytes;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
@@ -12,17 +10,14 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 
 /** Which series go into which group, and where they are. */
@@ -52,28 +47,14 @@ public final class SeriesGroups {
         }
     }
 
-    /** Series of a group, as they are counted. */
-    private static final class Members {
-        private final List<SeriesKey> named = new ArrayList<>(1);
-        private int size;
-    }
-
-    /** An entry of the map, and its lists. */
-    private static final int GROUP_BYTES = 300;
-
-    /** Groups beyond those of a slice that are not worth looking for its end. */
-    private static final int BEYOND_SLICE = 64;
-
-    private final Map<GroupKey, List<Part>> groups = new HashMap<>();
+    private final Map<GroupKey, List<Part>> groups;
     private final List<MeasurementRead> reads;
-    private final SeriesLimits limits;
-    private final Predicate<GroupKey> wanted;
-    private final HeldBytes held;
+
+    /** Whether these are only some of the groups that the reads have. */
+    private final boolean chosen;
 
     /** The series of the slice's groups, where these were found first. */
     private final Optional<SeriesPredicate> picked;
-
-    private long bytes;
 
     /**
      * All groups, whatever {@link SeriesLimits} say.
@@ -102,53 +83,20 @@ public final class SeriesGroups {
             OpenShards shards,
             QueryContext context) {
         this.reads = reads;
-        this.limits = limits;
-        this.wanted = wanted;
-        this.held = new HeldBytes(context::hold);
+        this.chosen = limits.slices() || wanted != null;
         this.picked =
                 limits.slices() && !limits.counts()
                         ? new SlicePicker(limits.start(), limits.end(), tags)
                                 .pick(reads, shards, SeriesPages.pageBytes(context))
                         : Optional.empty();
-        Set<SeriesKey> seen = new HashSet<>();
-        for (MeasurementRead read : reads) {
-            SeriesPages pages =
-                    new SeriesPages(picked.map(read::among).orElse(read), shards, context);
-            for (SeriesSource source : read.sources()) {
-                if (source instanceof FetchedRows fetched && fetched.isEmpty()) {
-                    continue;
-                }
-                Found here = new Found(tags);
-                pages.forEach(
-                        source,
-                        series -> {
-                            here.add(series);
-                            if (limits.counts() && seen.add(series)) {
-                                bytes += series.heapBytes();
-                            }
-                            held.are(bytes);
-                        });
-                here.members.forEach(
-                        (key, all) ->
-                                groups.computeIfAbsent(key, k -> new ArrayList<>())
-                                        .add(new Part(read, source, key, all.named, all.size)));
-                if (limits.slices()) {
-                    keepSlice(groups, 0, SeriesGroups::heapBytesOfParts);
-                }
-            }
-        }
-        limits.check(seen.size());
-        if (limits.slices() && picked.isEmpty()) {
-            keepSlice(groups, limits.start(), SeriesGroups::heapBytesOfParts);
-        }
+        this.groups = new GroupListing(tags, limits, wanted, context).list(reads, picked, shards);
     }
 
-    private SeriesGroups(MeasurementRead read, QueryContext context) {
+    private SeriesGroups(MeasurementRead read, Map<GroupKey, List<Part>> groups) {
         this.reads = List.of(read);
-        this.limits = SeriesLimits.NONE;
-        this.wanted = null;
-        this.held = new HeldBytes(context::hold);
+        this.chosen = false;
         this.picked = Optional.empty();
+        this.groups = groups;
     }
 
     /**
@@ -171,13 +119,13 @@ public final class SeriesGroups {
         SeriesSource subquery = read.sources().get(0);
         SeriesKey untagged = SeriesKey.of(read.measurement(), Map.of());
         GroupKey group = GroupKey.of(untagged, List.of());
-        SeriesGroups one = new SeriesGroups(read, context);
+        List<Part> parts = new ArrayList<>(1);
         if (read.ofGroupedSubquery()) {
-            one.groups.put(group, List.of(new Part(read, subquery, group, List.of(), UNKNOWN)));
+            parts.add(new Part(read, subquery, group, List.of(), UNKNOWN));
         } else if (read.series().matches(untagged)) {
-            one.groups.put(group, List.of(new Part(read, subquery, group, List.of(untagged), 1)));
+            parts.add(new Part(read, subquery, group, List.of(untagged), 1));
         }
-        return one;
+        return new SeriesGroups(read, parts.isEmpty() ? Map.of() : Map.of(group, parts));
     }
 
     /**
@@ -199,76 +147,8 @@ public final class SeriesGroups {
         }
     }
 
-    /** The groups of one source; of very many only those that SLIMIT may pick. */
-    private final class Found {
-        private final Function<SeriesKey, GroupKey> groupOf;
-        private final Map<GroupKey, Members> members = new LinkedHashMap<>();
-        private GroupKey last; // of a measurement that has enough; null before one has
-        private int enough = BEYOND_SLICE;
-
-        Found(List<String> tags) {
-            this.groupOf = GroupKey.by(tags);
-        }
-
-        void add(SeriesKey series) {
-            GroupKey key = groupOf.apply(series);
-            if (wanted != null && !wanted.test(key)) {
-                return;
-            }
-            if (last != null
-                    && last.sharesMeasurement(key)
-                    && GroupKey.PICKING.compare(key, last) > 0) {
-                return;
-            }
-            Members group = members.computeIfAbsent(key, this::none);
-            if (group.size++ < NAMED_MAX) {
-                group.named.add(series);
-                bytes += series.heapBytes();
-            }
-            if (limits.end() < Long.MAX_VALUE && members.size() > enough) {
-                last = keepSlice(members, 0, (of, left) -> heapBytes(of, left.named));
-                enough = 2 * members.size() + BEYOND_SLICE;
-            }
-        }
-
-        private Members none(GroupKey key) {
-            bytes += heapBytes(key, List.of());
-            return new Members();
-        }
-    }
-
-    private static long heapBytes(GroupKey key, List<SeriesKey> named) {
-        return GROUP_BYTES + key.bytes().length + Each.sum(named, SeriesKey::heapBytes);
-    }
-
-    private static long heapBytesOfParts(GroupKey key, List<Part> parts) {
-        return parts.stream().mapToLong(part -> heapBytes(key, part.named())).sum();
-    }
-
     public static List<String> sortedDimensions(BoundSelect bound) {
         return ImmutableList.sortedCopyOf(bound.dimensions());
-    }
-
-    /**
-     * Leaves what SLIMIT picks of each measurement, and the groups before it from one on.
-     *
-     * @param heapBytes what a group takes that goes
-     * @return the last one picked of a measurement that has more; null if none has
-     */
-    private <V> GroupKey keepSlice(
-            Map<GroupKey, V> all, long first, ToLongBiFunction<GroupKey, V> heapBytes) {
-        GroupKey last = null;
-        GroupKey before = null;
-        long at = 0;
-        for (GroupKey key : all.keySet().stream().sorted(GroupKey.PICKING).toList()) {
-            at = before != null && before.sharesMeasurement(key) ? at + 1 : 0;
-            if (at < first || at >= limits.end()) {
-                bytes -= heapBytes.applyAsLong(key, all.remove(key));
-            }
-            last = at == limits.end() && at > 0 ? before : last;
-            before = key;
-        }
-        return last;
     }
 
     public List<GroupKey> inOrder(boolean ascending) {
@@ -316,8 +196,7 @@ public final class SeriesGroups {
      * @param rowsMax as {@link MeasurementRead#scans} has it
      */
     public List<MeasurementRead> fetched(RowFetch fetch, long rowsMax) {
-        Optional<SeriesPredicate> named =
-                limits.slices() || wanted != null ? named() : Optional.empty();
+        Optional<SeriesPredicate> named = chosen ? named() : Optional.empty();
         List<MeasurementRead> fetched =
                 fetch.of(
                         reads.stream()

@@ -9,7 +9,8 @@
  *        ▼
  *   {@link RowFetch}: shards with few rows send them at once, one exchange a node
  *        ▼
- *   {@link SeriesGroups}: which series make a group; {@link GroupChoice}: those that SLIMIT leaves
+ *   {@link SeriesGroups}, by a {@link GroupListing}: which series make a group;
+ *   {@link GroupChoice}: those that SLIMIT leaves
  *        ▼                                      ▼
  *   {@link MergedSeries}, a group's series by time      {@link GroupHeads}, many groups that have few rows
  * </pre>

@@ -195,8 +195,8 @@ final class Problems {
         return Problem.bad(
                 "No owner has a whole copy of "
                         + named(ids)
-                        + ", so no repair can bring back what is gone. Put back a data folder that"
-                        + " has it. Only if there is none: anneal repair start --shard "
+                        + ", so points may be lost. Put back a data folder that has one. Only if"
+                        + " there is none: anneal repair start --shard "
                         + ids.get(0)
                         + " --accept-loss serves what is left, and anneal restore adds what a"
                         + " backup has",

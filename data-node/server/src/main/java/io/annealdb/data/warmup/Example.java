@@ -11,13 +11,13 @@ import io.annealdb.data.http.console.ClusterRepairs;
 import io.annealdb.data.http.console.ClusterReports;
 import io.annealdb.data.http.console.Console;
 import io.annealdb.data.image.ClusterView;
+import io.annealdb.data.image.FixedClusterView;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.query.OwnSelects;
 import io.annealdb.data.query.Statements;
 import io.annealdb.data.report.ClusterReport;
 import io.annealdb.data.report.RingReport;
 import io.annealdb.image.ClusterImage;
-import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.MetaRecord;
 import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
@@ -77,7 +77,7 @@ final class Example implements WarmUp.Database {
      */
     Example(Scheduler scheduler, InstantSource clock, boolean hasPeer) throws IOException {
         try {
-            OneGroup cluster = new OneGroup(image(hasPeer ? PEER : SELF));
+            ClusterView cluster = new FixedClusterView(image(hasPeer ? PEER : SELF));
             ExampleCopies own = keep(new ExampleCopies(SELF, cluster, scheduler, clock));
             Peers peers = OwnSelects.NO_PEERS;
             if (hasPeer) {
@@ -132,18 +132,6 @@ final class Example implements WarmUp.Database {
         @Override
         public RingReport ring(ShardId shard) {
             throw new IllegalStateException("the example has no console");
-        }
-    }
-
-    private record OneGroup(ClusterImage image) implements ClusterView {
-        @Override
-        public ClusterImage linearizable() {
-            return image;
-        }
-
-        @Override
-        public Optional<DatabaseInfo> database(String name) {
-            return image.database(name);
         }
     }
 

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
-import io.annealdb.data.image.ClusterView;
+import io.annealdb.data.image.FixedClusterView;
 import io.annealdb.data.peer.RefusedException;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.image.ClusterImage;
-import io.annealdb.image.DatabaseInfo;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
@@ -40,18 +39,6 @@ class LocalReadsTest {
     private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
     private LocalReads reads;
 
-    private record FixedView(ClusterImage image) implements ClusterView {
-        @Override
-        public ClusterImage linearizable() {
-            return image;
-        }
-
-        @Override
-        public Optional<DatabaseInfo> database(String name) {
-            return image.database(name);
-        }
-    }
-
     @BeforeEach
     void loseAFileAtRest() throws IOException {
         LocalEngine engine =
@@ -76,7 +63,7 @@ class LocalReadsTest {
         reads =
                 new LocalReads(
                         SELF,
-                        new FixedView(image),
+                        new FixedClusterView(image),
                         shards,
                         copy -> List.of(),
                         copy -> Optional.empty(),

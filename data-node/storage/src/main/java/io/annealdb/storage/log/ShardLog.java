@@ -196,28 +196,26 @@ public final class ShardLog implements Closeable {
     public static boolean isEmpty(Directory directory, String folder, long first)
             throws IOException {
         List<String> names = directory.list(folder);
-        return names.size() == 1
-                && number(names.get(0)) == first
-                && isHeaderAlone(directory, folder + "/" + names.get(0))
-                && RecordScan.scan(
-                                directory,
-                                folder + "/" + names.get(0),
-                                LogFormat.SHARD_LOG,
-                                (kind, payload, position) -> {})
-                        .isWhole();
-    }
-
-    private static boolean isHeaderAlone(Directory directory, String path) throws IOException {
-        try (Directory.ReadFile segment = directory.open(path)) {
-            return segment.size() <= RecordFile.HEADER_BYTES;
+        if (names.size() != 1 || number(names.get(0)) != first) {
+            return false;
         }
+        String path = folder + "/" + names.get(0);
+        RecordScan scan =
+                RecordScan.scan(
+                        directory, path, LogFormat.SHARD_LOG, (kind, payload, position) -> {});
+        return scan.isWhole() && scan.size() == RecordFile.HEADER_BYTES;
     }
 
     /** Whether there is anything but segments without a record. */
     public static boolean anyRecord(Directory directory, String folder) throws IOException {
         for (String name : directory.list(folder)) {
-            if (number(name) < 0 || !isHeaderAlone(directory, folder + "/" + name)) {
+            if (number(name) < 0) {
                 return true;
+            }
+            try (Directory.ReadFile segment = directory.open(folder + "/" + name)) {
+                if (segment.size() > RecordFile.HEADER_BYTES) {
+                    return true;
+                }
             }
         }
         return false;

@@ -60,7 +60,6 @@ public final class HeldShard implements Shard {
     private volatile long blocksRead; // before it rested last
     private volatile long lastWriteMillis; // the same
     private volatile boolean read; // since it was opened
-    private boolean used; // since it was opened, for more than a look
     private int users;
     private volatile boolean unchecked; // it rests as the start found it
     private boolean openedBefore;
@@ -94,9 +93,7 @@ public final class HeldShard implements Shard {
             unchecked = false;
             open.takeIntoUse();
             unused = 0;
-            used = false;
         }
-        used |= counts;
         users++;
         unused = counts ? 0 : unused;
         return open;
@@ -132,15 +129,9 @@ public final class HeldShard implements Shard {
         boolean rested = !isOpen();
         T found = look(use);
         if (rested) {
-            restUnlessInUse();
-        }
-        return found;
-    }
-
-    private synchronized void restUnlessInUse() {
-        if (!used) {
             rest();
         }
+        return found;
     }
 
     private void work(Work work) throws IOException {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens the shards that the start has left closed, some at a time and the newest first: damage in
- * the footers of their files is found before a query or the scrub meets it.
+ * the footers of their files is found without waiting for a query or the scrub.
  */
 final class ShardChecks {
     static final int AT_ONCE = 64;

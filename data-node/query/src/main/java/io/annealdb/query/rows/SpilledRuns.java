@@ -41,13 +41,15 @@ final class SpilledRuns {
          * @param place as {@link SeriesCursor} has it
          */
         void add(SeriesColumns run, int from, int to, int place) {
-            context.checkCancelled();
             byte[] key = run.series().bytes();
             for (int start = from; start < to; start += ROWS_MAX) {
                 int mismatch = Arrays.mismatch(previous, key);
                 int shared = mismatch < 0 ? key.length : mismatch;
                 previous = key;
                 ByteWriter record = blocks.record();
+                if (record.size() == 0) {
+                    context.checkCancelled(); // once a block: it may read the clock
+                }
                 record.writeUnsigned(place);
                 record.writeUnsigned(shared);
                 record.writeUnsigned(key.length - shared);

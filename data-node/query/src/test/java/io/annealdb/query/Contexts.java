@@ -8,14 +8,12 @@ final class Contexts {
 
     /** Of one that may hold so many bytes of what it can read piece by piece. */
     static QueryContext withShare(long bytes) {
+        return in(new QueryMemory(1 << 30, bytes).enter());
+    }
+
+    static QueryContext in(QueryMemory.Room room) {
         return new QueryContext(
-                "db",
-                null,
-                Answer.NOW,
-                QueryLimits.NONE,
-                () -> false,
-                new QueryMemory(1 << 30, bytes).enter(),
-                note -> {});
+                "db", null, Answer.NOW, QueryLimits.NONE, () -> false, room, note -> {});
     }
 
     /** Of a statement that runs alone. */

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.statement.SelectExecutor;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One field name with several types: nothing of it is left out in silence. */
 class MixedTypesTest {
@@ -57,6 +61,31 @@ class MixedTypesTest {
         assertThat(notes).isEmpty();
         assertThat(answer("SELECT v FROM boiler, valve ORDER BY time DESC"))
                 .isEqualTo("valve | time v | 0 true\nboiler | time v | 1000 off | 0 71.5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    GROUP BY pod | 0 7.5,1000 s7,2000 7,3000 true
+                    GROUP BY pod ORDER BY time DESC LIMIT 3 | 3000 true,2000 7,1000 s7
+                    WHERE pod =~ /7$/ LIMIT 1 OFFSET 200 | 1000 s1007
+                    """)
+    void groupsThatFindNoRoomKeepTheTypeOfEachValue(String rest, String rows, @TempDir Path disk) {
+        for (int pod = 0; pod < 2_000; pod++) {
+            String[] values = {pod + ".5", "\"s" + pod + "\"", pod + "i", "true"};
+            for (int group = 0; group < values.length; group++) {
+                cluster.write("db", "m,pod=p" + pod + " v=" + values[group] + " " + group * 1_000);
+            }
+        }
+        String statement = "SELECT v FROM m " + rest;
+        QueryMemory little = new QueryMemory(100_000, 20_000, new SpillFolder(disk, 0));
+        try (QueryMemory.Room room = little.enter()) {
+            assertThat(Answer.of(cluster, statement, Contexts.in(room)))
+                    .isEqualTo(Answer.of(cluster, statement))
+                    .contains(rows.replace(",", " | "));
+        }
     }
 
     @Test

@@ -216,7 +216,7 @@ public final class GroupHeads {
         }
         if (group != null && rows < form.rowsMax()) {
             int size = (int) Math.min(run.size(), form.rowsMax() - rows);
-            held.add(group, Runs.rowByRow(0, run, size, form.columns()));
+            held.add(group, run, size);
             filled.add(group, size);
             rows += size;
         }

@@ -10,7 +10,7 @@ import java.util.List;
  * What the runs of {@link GroupHeads} have, and how those of a group are merged. Immutable.
  *
  * @param columns what the answer shows of the rows; null where it computes something
- * @param types of the columns that are read
+ * @param types of the columns that are read; a run has its own where a field has several
  * @param groupsAscend the order of the groups, which may differ from that of their rows
  * @param rowsMax rows wanted of each group
  * @param ordered whether rows of one time stand in the order in which they were read: an answer's
@@ -22,7 +22,7 @@ public record HeadForm(
         boolean groupsAscend,
         long rowsMax,
         boolean ordered) {
-    /** The rows of some runs of one group. */
+    /** The rows of some runs of one group, whose columns all have these types. */
     public OrderedRows merge(List<StoredRun> runs) {
         return merge(Runs.byColumn(runs, types), 0);
     }

@@ -1,6 +1,10 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.points.Each;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.KeySort;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
@@ -20,13 +24,19 @@ final class HeldHeads implements SortedGroups {
      * Rows of one series and source.
      *
      * @param place where they are held
+     * @param types of their columns
      */
-    private record Head(GroupKey group, long place) {}
+    private record Head(GroupKey group, long place, FieldType[] types) {
+        Head at(long other) {
+            return new Head(group, other, types);
+        }
+    }
 
     private final HeadForm form;
     private final PackedRuns held;
     private List<Head> heads = new ArrayList<>();
     private long bytes;
+    private FieldType[] types; // of the run that came last, which the next one mostly shares
 
     // The heads of the group that was given last.
     private int from;
@@ -35,15 +45,32 @@ final class HeldHeads implements SortedGroups {
     HeldHeads(HeadForm form) {
         this.form = form;
         this.held = new PackedRuns(form.columns());
+        this.types = form.types();
     }
 
-    void add(GroupKey group, StoredRun run) {
-        add(group, held.add(run));
+    /** Takes the first rows of a run. */
+    void add(GroupKey group, SeriesColumns run, int rows) {
+        long place = held.add(Runs.rowByRow(0, run, rows, form.columns()));
+        add(new Head(group, place, typesOf(run.columns())));
     }
 
-    private void add(GroupKey group, long place) {
-        heads.add(new Head(group, place));
-        bytes += HEAD_BYTES + group.bytes().length + held.bytes(place);
+    private void add(Head head) {
+        heads.add(head);
+        bytes += HEAD_BYTES + head.group.bytes().length + held.bytes(head.place);
+    }
+
+    /** A field that has several types is read in that of each source. */
+    private FieldType[] typesOf(Column[] columns) {
+        FieldType[] own = types;
+        for (int field = 0; field < own.length; field++) {
+            FieldType type = columns[field].type();
+            if (type != null && type != own[field]) {
+                own = own == types ? own.clone() : own;
+                own[field] = type;
+            }
+        }
+        types = own;
+        return own;
     }
 
     long heapBytes() {
@@ -82,31 +109,40 @@ final class HeldHeads implements SortedGroups {
         }
         HeldHeads kept = new HeldHeads(form);
         while (hasNext()) {
-            GroupKey group = next();
+            next();
             if (first.leavesMostOf(rowCount())) {
-                kept.addFirstRows(group, runs(), first);
+                keepFirstRows(first, kept);
             } else {
-                heads.subList(from, to)
-                        .forEach(head -> kept.add(group, kept.held.add(held, head.place)));
+                ofGroup().forEach(head -> kept.add(head.at(kept.held.add(held, head.place))));
             }
         }
         return kept;
     }
 
-    private void addFirstRows(GroupKey group, List<StoredRun> runs, FirstRows first) {
-        int[] counts = first.counts(Runs.byColumn(runs, form.types()), form.ordered());
+    private void keepFirstRows(FirstRows first, HeldHeads kept) {
+        int[] counts = first.counts(Each.map(ofGroup(), this::byColumn), form.ordered());
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {
-                add(group, Runs.first(runs.get(i), counts[i]));
+                Head head = heads.get(from + i);
+                kept.add(head.at(kept.held.add(Runs.first(held.get(head.place), counts[i]))));
             }
         }
+    }
+
+    /** The heads of the group that was given last. */
+    private List<Head> ofGroup() {
+        return heads.subList(from, to);
+    }
+
+    private SeriesColumns byColumn(Head head) {
+        return Runs.byColumn(held.get(head.place), head.types);
     }
 
     /** Writes all runs in their present order. */
     SpilledBlocks writeTo(SpilledRuns.Writer out) {
         for (Head head : heads) {
-            StoredRun run = held.get(head.place);
-            out.add(Runs.byColumn(run, form.types()), 0, run.times().length, 0);
+            SeriesColumns run = byColumn(head);
+            out.add(run, 0, run.size(), 0);
         }
         return out.end();
     }
@@ -139,7 +175,7 @@ final class HeldHeads implements SortedGroups {
 
     @Override
     public OrderedRows rows() {
-        return form.merge(runs());
+        return form.merge(Each.map(ofGroup(), this::byColumn), 0);
     }
 
     @Override

@@ -75,10 +75,7 @@ final class StoredGroups {
         }
         Optional<SeriesGroups> few = choice.listed();
         if (few.isEmpty()) {
-            few =
-                    hasOneTypeAColumn()
-                            ? SeriesGroups.ifFew(held -> list(reads, shards, held), bound, context)
-                            : Optional.of(list(reads, shards, context));
+            few = SeriesGroups.ifFew(held -> list(reads, shards, held), bound, context);
         }
         return few.isPresent()
                 ? choice.filter(oneByOne(few.get()))
@@ -118,14 +115,7 @@ final class StoredGroups {
                 ofSubqueries
                         ? choice.listed().isEmpty() && (!bound.dimensions().isEmpty() || several)
                         : readTogether(reads, several);
-        return hasOneTypeAColumn() && together
-                ? Optional.of(heads(reads, choice))
-                : Optional.empty();
-    }
-
-    /** Only then can the rows of several groups be read together. */
-    private boolean hasOneTypeAColumn() {
-        return !Iterables.any(bound.columns(), ColumnRef::asStored);
+        return together ? Optional.of(heads(reads, choice)) : Optional.empty();
     }
 
     private GroupHeads heads(List<MeasurementRead> reads, GroupChoice choice) {

@@ -1,7 +1,6 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Shape;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
@@ -16,7 +15,7 @@ import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.SoftReference;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
@@ -82,7 +81,7 @@ public final class BlockFile extends PinnedFile {
     private volatile BlockIndex index;
 
     private final Lock loading = new ReentrantLock();
-    private SoftReference<StampTable> stamps = new SoftReference<>(null);
+    private Reference<StampTable> stamps; // null until somebody asks
 
     private volatile FileStatistics statistics; // null until somebody asks
 
@@ -123,7 +122,7 @@ public final class BlockFile extends PinnedFile {
                 numbers);
     }
 
-    private BlockIndex index() {
+    BlockIndex index() {
         BlockIndex known = index;
         return known == null ? load() : known;
     }
@@ -467,26 +466,8 @@ public final class BlockFile extends PinnedFile {
         return index().maxTime(block);
     }
 
-    /**
-     * What some columns of a block come to, without reading it.
-     *
-     * @param columns by their numbers in its shape; -1 for none
-     */
-    SeriesSummary.Column[] statistics(int block, int[] columns) {
-        return statistics().around(block).of(block, columns);
-    }
+    FileStatistics statistics() {
 
-    /**
-     * The first or the last value of some columns of a block, without reading it.
-     *
-     * @param columns by their numbers in its shape; -1 for none
-     * @param values is given them, in the same order; strings have none
-     */
-    public void edge(int block, int[] columns, boolean first, long[] values) {
-        statistics().around(block).edge(block, columns, first, values);
-    }
-
-    private FileStatistics statistics() {
         FileStatistics known = statistics;
         return known == null ? openStatistics(index()) : known;
     }
@@ -496,15 +477,20 @@ public final class BlockFile extends PinnedFile {
             Sections.Place section = sections[Sections.STATISTICS];
             statistics =
                     new FileStatistics(
-                            this, blocks, whileOpen(() -> StatisticsPieces.read(file, section)));
+                            this,
+                            blocks,
+                            whileOpen(() -> StatisticsPieces.read(file, section)),
+                            SectionCache.OF_PROCESS);
         }
         return statistics;
     }
 
-    /** Lets go of what is kept while memory lasts: a collection counts it as in use. */
+    /** Takes its statistics and stamps out of the cache. */
     public synchronized void forgetSections() {
-        statistics = null;
-        stamps.clear();
+        if (statistics != null) {
+            statistics.evict();
+        }
+        SectionCache.OF_PROCESS.remove(stamps);
     }
 
     void noteRead() {
@@ -515,12 +501,13 @@ public final class BlockFile extends PinnedFile {
         return damaged("block " + block + ": " + e.getMessage());
     }
 
-    /** The stamps that rows number; kept while memory lasts. */
+    /** The stamps that rows number; whoever needs them for many blocks holds them. */
     synchronized StampTable stamps() {
-        StampTable known = stamps.get();
+        StampTable known = stamps == null ? null : stamps.get();
         if (known == null) {
             known = readStamps();
-            stamps = new SoftReference<>(known);
+            SectionCache.OF_PROCESS.remove(stamps);
+            stamps = SectionCache.OF_PROCESS.add(known, known.bytes());
         }
         return known;
     }
@@ -586,6 +573,7 @@ public final class BlockFile extends PinnedFile {
 
     @Override
     protected void closeFile() throws IOException {
+        forgetSections();
         file.close();
     }
 }

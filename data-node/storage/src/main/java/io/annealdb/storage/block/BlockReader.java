@@ -1,10 +1,12 @@
 package io.annealdb.storage.block;
 
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.merge.Run;
+import io.annealdb.storage.merge.StampTable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +32,9 @@ public final class BlockReader {
 
     private long fetchedFrom;
     private long fetchedTo;
+
+    private FileStatistics.Cursor statistics; // null until asked for
+    private StampTable stamps; // the same
 
     /**
      * @param counted whether the file's observer is told of each block read
@@ -70,6 +75,45 @@ public final class BlockReader {
         }
         int found = Arrays.binarySearch(times, 0, file.rows(block), minTime);
         return found >= 0 || times[~found] <= maxTime;
+    }
+
+    /**
+     * What some columns of a block come to, without reading it; null if reading it is cheaper.
+     *
+     * @param columns by their numbers in its shape; -1 for none
+     */
+    SeriesSummary.Column[] statistics(int block, int[] columns) {
+        BlockStatistics piece = statisticsAround(block);
+        return piece == null ? null : piece.of(block, columns);
+    }
+
+    /**
+     * The first or the last value of some columns of a block, without reading it.
+     *
+     * @param columns by their numbers in its shape; -1 for none
+     * @param values is given them, in the same order; strings have none
+     * @return false, and no values, if reading the block is cheaper
+     */
+    public boolean edge(int block, int[] columns, boolean first, long[] values) {
+        BlockStatistics piece = statisticsAround(block);
+        if (piece != null) {
+            piece.edge(block, columns, first, values);
+        }
+        return piece != null;
+    }
+
+    private BlockStatistics statisticsAround(int block) {
+        if (statistics == null) {
+            statistics = file.statistics().cursor();
+        }
+        return statistics.around(block);
+    }
+
+    StampTable stamps() {
+        if (stamps == null) {
+            stamps = file.stamps();
+        }
+        return stamps;
     }
 
     ColumnArrays arrays() {

@@ -27,7 +27,7 @@ final class BlockRun extends Run {
 
     @Override
     public SeriesSummary.Column[] summary() {
-        return file.statistics(block, columns);
+        return reader.statistics(block, columns);
     }
 
     @Override
@@ -69,7 +69,7 @@ final class BlockRun extends Run {
     @Override
     protected void loadStamps() {
         try {
-            stampTable = file.stamps();
+            stampTable = reader.stamps();
             stamps = decoder.stamps();
             for (int stamp : stamps) {
                 if (stamp < 0 || stamp >= stampTable.size()) {

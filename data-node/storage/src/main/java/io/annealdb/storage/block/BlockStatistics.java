@@ -14,6 +14,7 @@ final class BlockStatistics {
 
     private final BlockIndex index;
     private final int firstBlock;
+    private final int endBlock;
     private final byte[] bytes;
     private final PackedList starts;
 
@@ -21,6 +22,7 @@ final class BlockStatistics {
     BlockStatistics(BlockIndex index, int firstBlock, int endBlock, byte[] bytes) {
         this.index = index;
         this.firstBlock = firstBlock;
+        this.endBlock = endBlock;
         this.bytes = bytes;
         this.starts = starts(index, firstBlock, endBlock, new Sections.Packed(bytes, bytes.length));
     }
@@ -45,6 +47,15 @@ final class BlockStatistics {
             in.end();
         }
         return found.end();
+    }
+
+    boolean has(int block) {
+        return firstBlock <= block && block < endBlock;
+    }
+
+    /** With two bytes for the start of each block. */
+    long heapBytes() {
+        return bytes.length + 2L * (endBlock - firstBlock);
     }
 
     /**

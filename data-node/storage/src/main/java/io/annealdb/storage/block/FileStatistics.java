@@ -1,43 +1,70 @@
 package io.annealdb.storage.block;
 
-import java.lang.ref.SoftReference;
+import java.lang.ref.Reference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The statistics of a file's blocks: a piece is read when it is asked for, and kept while memory
- * lasts. For any thread.
+ * The statistics of a file's blocks: a piece is read when it is asked for, and goes into the {@link
+ * SectionCache}. For any thread.
  */
 final class FileStatistics {
     private final BlockFile file;
     private final BlockIndex index;
     private final StatisticsPieces pieces;
-    private final AtomicReferenceArray<SoftReference<BlockStatistics>> kept;
+    private final SectionCache cache;
+    private final AtomicReferenceArray<Reference<BlockStatistics>> cached;
 
-    FileStatistics(BlockFile file, BlockIndex index, StatisticsPieces pieces) {
+    FileStatistics(BlockFile file, BlockIndex index, StatisticsPieces pieces, SectionCache cache) {
         this.file = file;
         this.index = index;
         this.pieces = pieces;
-        this.kept = new AtomicReferenceArray<>(pieces.count());
+        this.cache = cache;
+        this.cached = new AtomicReferenceArray<>(pieces.count());
     }
 
-    /** The piece that has those of a block. */
-    BlockStatistics around(int block) {
-        int piece = pieces.pieceOf(block);
-        BlockStatistics known = kept(piece);
-        if (known != null) {
-            return known;
+    /** The way of one thread through the pieces; it holds the one that it is at. */
+    final class Cursor {
+        private BlockStatistics current;
+        private int piecesRead;
+
+        /**
+         * The piece that has a block's statistics. Null if it is not in the heap, and this cursor
+         * has read as many pieces as there are: where it jumps among more than the cache holds, a
+         * block is much cheaper to decode than a piece.
+         */
+        BlockStatistics around(int block) {
+            if (current != null && current.has(block)) {
+                return current;
+            }
+            int piece = pieces.pieceOf(block);
+            current = cached(piece);
+            if (current == null && piecesRead < pieces.count()) {
+                piecesRead++;
+                current = pieces.count() == 1 ? readAll() : read(piece);
+            }
+            return current;
         }
-        return pieces.count() == 1 ? readAll() : read(piece);
     }
 
-    private BlockStatistics kept(int piece) {
-        SoftReference<BlockStatistics> reference = kept.get(piece);
+    Cursor cursor() {
+        return new Cursor();
+    }
+
+    /** Takes all pieces out of the cache. */
+    void evict() {
+        for (int piece = 0; piece < cached.length(); piece++) {
+            cache.remove(cached.getAndSet(piece, null));
+        }
+    }
+
+    private BlockStatistics cached(int piece) {
+        Reference<BlockStatistics> reference = cached.get(piece);
         return reference == null ? null : reference.get();
     }
 
     /** By one thread for all who want them: an earlier release wrote tens of MB in one piece. */
     private synchronized BlockStatistics readAll() {
-        BlockStatistics known = kept(0);
+        BlockStatistics known = cached(0);
         return known == null ? read(0) : known;
     }
 
@@ -48,7 +75,7 @@ final class FileStatistics {
                 file.read(
                         pieces.place(piece),
                         stored -> new BlockStatistics(index, first, end, stored.raw()));
-        kept.set(piece, new SoftReference<>(read));
+        cache.remove(cached.getAndSet(piece, cache.add(read, read.heapBytes())));
         return read;
     }
 }

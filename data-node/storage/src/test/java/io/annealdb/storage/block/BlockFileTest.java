@@ -112,7 +112,8 @@ class BlockFileTest {
         assertThat(file.summary().maxStamp()).isEqualTo(new Stamp(Stamp.hlcOf(1_000, 1), 2, 3));
         DigestGrid grid = file.digest();
         assertThat(grid.total()).isEqualTo(source.model.root().content());
-        SeriesSummary.Column[] statistics = file.statistics(1, new int[] {1, -1, 0});
+        SeriesSummary.Column[] statistics =
+                file.statistics().cursor().around(1).of(1, new int[] {1, -1, 0});
         assertThat(statistics[1]).isNull();
         assertThat(statistics[2])
                 .isEqualTo(

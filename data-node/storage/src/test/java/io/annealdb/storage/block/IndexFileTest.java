@@ -95,7 +95,8 @@ class IndexFileTest {
             assertThat(file.place(number)).isEqualTo(place);
             assertThat(file.firstBlock(number)).isEqualTo(place);
             assertThat(file.minTime(place)).isEqualTo(place);
-            assertThat(file.statistics(place, new int[] {0})[0].sum()).isEqualTo(place);
+            BlockStatistics piece = file.statistics().cursor().around(place);
+            assertThat(piece.of(place, new int[] {0})[0].sum()).isEqualTo(place);
         }
         assertThat(lookUps).isEqualTo(lookedUp ? 1 : 0);
         assertThat(unindexed).isEqualTo(lookUps);

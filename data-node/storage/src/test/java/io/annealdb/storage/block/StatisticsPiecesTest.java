@@ -9,9 +9,13 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
+import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +65,52 @@ class StatisticsPiecesTest {
     }
 
     private static double sum(BlockFile file, int block) {
-        return Double.longBitsToDouble(file.statistics(block, new int[] {0})[0].sum());
+        BlockReader reader = new BlockReader(file, false, ColumnArrays.usedOnce());
+        return Double.longBitsToDouble(reader.statistics(block, new int[] {0})[0].sum());
+    }
+
+    @Test
+    void piecesBeyondTheBoundOfTheCacheAreGarbage() throws IOException {
+        BlockFile file = open();
+        FileStatistics statistics;
+        try (Directory.ReadFile stored = fixture.disk.open(path)) {
+            StatisticsPieces pieces = StatisticsPieces.read(stored, section());
+            statistics = new FileStatistics(file, file.index(), pieces, new SectionCache(300_000));
+        }
+        List<WeakReference<BlockStatistics>> read = new ArrayList<>();
+        for (int block = 0; block < FLOATS; block += FLOATS / 3) {
+            read.add(new WeakReference<>(statistics.cursor().around(block)));
+        }
+        System.gc();
+        assertThat(read).map(piece -> piece.get() != null).containsExactly(false, true, true);
+        assertThat(statistics.cursor().around(0).has(0)).isTrue();
+    }
+
+    @Test
+    void aClosedFileLeavesNothingInTheCache() throws IOException {
+        BlockFile file = open();
+        WeakReference<Object> piece = new WeakReference<>(file.statistics().cursor().around(0));
+        WeakReference<Object> stamps = new WeakReference<>(file.stamps());
+        file.unpin();
+        System.gc();
+        assertThat(piece.get()).isNull();
+        assertThat(stamps.get()).isNull();
+    }
+
+    @Test
+    void aReaderThatJumpsAmongEvictedPiecesTurnsToTheBlocks() throws IOException {
+        BlockFile file = open();
+        BlockReader reader = new BlockReader(file, false, ColumnArrays.usedOnce());
+        int[] columns = {0};
+        for (int jump = 0; jump < 4; jump++) {
+            assertThat(reader.statistics(jump % 2 * (FLOATS - 1), columns)).isNotNull();
+            file.forgetSections();
+        }
+        assertThat(reader.statistics(FLOATS - 2, columns)).as("the piece it is at").isNotNull();
+        assertThat(reader.statistics(0, columns)).isNull();
+        assertThat(reader.edge(0, columns, true, new long[1])).isFalse();
+        assertThat(sum(file, 0)).isZero();
+        assertThat(reader.statistics(0, columns)).as("what another has read").isNotNull();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.Lane;
@@ -109,7 +110,7 @@ final class BlockEdges {
     }
 
     private SeriesColumns ofBlocks(Candidate series, ScanLanes lanes) {
-        BlockFile file = null;
+        BlockReader file = null;
         int edge = -1;
         long key = Long.MAX_VALUE; // ascends in the order of the scan
         for (int each = 0; each < snapshot.files().size(); each++) {
@@ -123,13 +124,15 @@ final class BlockEdges {
                 if (within && own == key) {
                     edge = -1; // both have a row of that time
                 } else if (within && own < key) {
-                    file = blocks;
+                    file = reader.blocksOf(each);
                     edge = block;
                     key = own;
                 }
             }
         }
-        return edge < 0 || !stands(series, file, edge, key) ? null : row(series, lanes, file, edge);
+        return edge < 0 || !stands(series, file.file(), edge, key)
+                ? null
+                : row(series, lanes, file, edge);
     }
 
     private long key(long minTime, long maxTime) {
@@ -153,12 +156,12 @@ final class BlockEdges {
                 .isEmpty();
     }
 
-    private SeriesColumns row(Candidate series, ScanLanes lanes, BlockFile file, int block) {
+    private SeriesColumns row(Candidate series, ScanLanes lanes, BlockReader blocks, int block) {
+        BlockFile file = blocks.file();
         int[] fed = columns.of(lanes.lanes, file.shape(block));
-        if (!Lane.feeds(fed)) {
+        if (!Lane.feeds(fed) || !blocks.edge(block, fed, wanted.ascending(), valuesOf(lanes))) {
             return null;
         }
-        file.edge(block, fed, wanted.ascending(), valuesOf(lanes));
         long time = wanted.ascending() ? file.minTime(block) : file.maxTime(block);
         return lanes.row(series.key(), time, fed, values);
     }

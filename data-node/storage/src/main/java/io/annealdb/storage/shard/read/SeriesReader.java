@@ -61,6 +61,11 @@ public final class SeriesReader {
         }
     }
 
+    /** Of a file of the snapshot, by its number there. */
+    BlockReader blocksOf(int file) {
+        return files[file];
+    }
+
     /** What to read of a series. */
     public record Wanted(long from, long to, boolean ascending, boolean withStamps) {
         static Wanted of(ShardView.Scan scan) {

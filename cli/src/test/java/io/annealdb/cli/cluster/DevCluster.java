@@ -46,7 +46,7 @@ final class DevCluster implements AutoCloseable {
     private final Path dir;
     private final int httpPort;
     private final int metaPort;
-    private final String javaOptions;
+    private final Map<String, String> environment;
     private final Process dev;
     private final Map<String, Process> restarted = new HashMap<>();
     private final HttpClient http =
@@ -70,11 +70,12 @@ final class DevCluster implements AutoCloseable {
         }
     }
 
-    private DevCluster(Path dir, int httpPort, int metaPort, String javaOptions, Process dev) {
+    private DevCluster(
+            Path dir, int httpPort, int metaPort, Map<String, String> environment, Process dev) {
         this.dir = dir;
         this.httpPort = httpPort;
         this.metaPort = metaPort;
-        this.javaOptions = javaOptions;
+        this.environment = environment;
         this.dev = dev;
     }
 
@@ -83,7 +84,7 @@ final class DevCluster implements AutoCloseable {
         List<String> flags = new ArrayList<>(List.of("--processes"));
         flags.addAll(List.of("--set", "cluster.warm-up-queries=false"));
         flags.addAll(List.of(more));
-        return start(dir, nodes, metas, QuickStart.javaOptions(), flags);
+        return start(dir, nodes, metas, Map.of(JAVA_OPTIONS, QuickStart.javaOptions()), flags);
     }
 
     /** One in which a node lacks for good what it misses, until somebody asks for a repair. */
@@ -105,16 +106,23 @@ final class DevCluster implements AutoCloseable {
     static DevCluster forBench(Path dir, int nodes, int metas, String... more) throws IOException {
         List<String> flags = new ArrayList<>(List.of("--processes"));
         flags.addAll(List.of(more));
-        return start(dir, nodes, metas, "", flags);
+        return start(dir, nodes, metas, Map.of(JAVA_OPTIONS, ""), flags);
     }
 
     /** A node of each kind, in one process. */
     static DevCluster inOneProcess(Path dir, String javaOptions) throws IOException {
-        return start(dir, 1, 1, javaOptions, List.of());
+        return start(dir, 1, 1, Map.of(JAVA_OPTIONS, javaOptions), List.of());
+    }
+
+    /** A node of each kind, in one process with a heap such as {@code 128m}. */
+    static DevCluster withHeap(Path dir, String heap) throws IOException {
+        Map<String, String> environment =
+                Map.of(JAVA_OPTIONS, QuickStart.javaOptions(), "ANNEAL_HEAP", heap);
+        return start(dir, 1, 1, environment, List.of());
     }
 
     private static DevCluster start(
-            Path dir, int nodes, int metas, String javaOptions, List<String> more)
+            Path dir, int nodes, int metas, Map<String, String> environment, List<String> more)
             throws IOException {
         int httpPort = new FreePorts(new Random(), Set.of()).next(nodes + metas);
         int metaPort = httpPort + nodes;
@@ -126,8 +134,8 @@ final class DevCluster implements AutoCloseable {
         Files.createDirectories(dir);
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(dir.resolve("dev.err").toFile());
-        builder.environment().put(JAVA_OPTIONS, javaOptions);
-        DevCluster cluster = new DevCluster(dir, httpPort, metaPort, javaOptions, builder.start());
+        builder.environment().putAll(environment);
+        DevCluster cluster = new DevCluster(dir, httpPort, metaPort, environment, builder.start());
         try {
             cluster.awaitReady();
         } catch (RuntimeException e) {
@@ -364,7 +372,7 @@ final class DevCluster implements AutoCloseable {
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(
                                         dir.resolve(node + ".out").toFile()));
-        builder.environment().put(JAVA_OPTIONS, javaOptions);
+        builder.environment().putAll(environment);
         restarted.put(node, builder.start());
         if (node.startsWith("data-")) {
             int number = Integer.parseInt(node.substring("data-".length()));

@@ -1,0 +1,50 @@
+package io.annealdb.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node keeps of its files does not grow with the history that queries have read. */
+@Tag("long")
+class SmallHeapIT {
+    private static final long WEEK_NANOS = Duration.ofDays(7).toNanos();
+
+    // The statistics of their blocks are 144 MB: 40 bytes for each field, host and week.
+    private static final int WEEKS = 40;
+    private static final int HOSTS = 3_000;
+    private static final int FIELDS = 30;
+
+    @Test
+    void aggregatesReadMoreStatisticsThanTheHeapHolds(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "128m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            for (int week = 0; week < WEEKS; week++) {
+                cluster.mustWrite(1, "d", "one", lines(week));
+            }
+            for (int round = 0; round < 3; round++) {
+                DevCluster.Reply reply =
+                        cluster.query(1, "d", "SELECT count(f0), sum(f7) FROM cpu");
+                assertThat(reply.json().at("/results/0/series/0/values/0").toString())
+                        .as(reply.body())
+                        .endsWith("," + WEEKS * HOSTS + "," + WEEKS * HOSTS * 7 + "]");
+            }
+        }
+    }
+
+    private static String lines(int week) {
+        String fields =
+                IntStream.range(0, FIELDS)
+                        .mapToObj(field -> "f" + field + "=" + field)
+                        .collect(Collectors.joining(","));
+        return IntStream.range(0, HOSTS)
+                .mapToObj(host -> "cpu,host=h" + host + " " + fields + " " + week * WEEK_NANOS)
+                .collect(Collectors.joining("\n"));
+    }
+}

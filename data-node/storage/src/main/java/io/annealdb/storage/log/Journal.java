@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +63,7 @@ public final class Journal implements Closeable {
     /** How many shards need a segment. */
     private final TreeMap<Long, Integer> needed = new TreeMap<>();
 
-    private long first; // 0 while there never was a segment
+    private long first; // 0 until one is kept
 
     /** The segment that the next two are of. */
     private long segment;
@@ -97,8 +99,11 @@ public final class Journal implements Closeable {
                 ShardLog.open(root, FOLDER, LogFormat.JOURNAL, from, observer, finds::ofSegment);
         if (gone) {
             finds.lost(place(from, 0), "the folder " + FOLDER + " is gone");
-        } else if (!opened.damage().isEmpty() && finds.lost.isEmpty()) {
-            finds.lost(place(opened.log().activeNumber(), 0), opened.damage());
+        }
+        for (ShardLog.Loss loss : opened.losses()) {
+            if (!loss.inside() || !finds.withGaps.contains(loss.segment())) {
+                finds.lost(place(loss.segment() + 1, 0), loss.what());
+            }
         }
         return new Journal(opened.log(), firstSegment, segmentBytes, finds, gone ? 0 : first);
     }
@@ -115,9 +120,14 @@ public final class Journal implements Closeable {
 
         private String trouble = "";
 
+        /** Segments in which the numbers of records show what is missing. */
+        private final Set<Long> withGaps = new HashSet<>();
+
         void lost(long before, String why) {
-            lostBefore = before;
-            trouble = why;
+            if (before > lostBefore) {
+                lostBefore = before;
+                trouble = why;
+            }
         }
 
         RecordScan.Visitor ofSegment(long segment) {
@@ -126,6 +136,9 @@ public final class Journal implements Closeable {
                 long begin = place(segment, position - RecordFile.RECORD_HEAD_BYTES);
                 try {
                     Entry entry = Entry.read(payload);
+                    if (entry.number() != next[0]) {
+                        withGaps.add(segment);
+                    }
                     if (entry.number() == next[0] + 1) {
                         lost.put(new ShardId(entry.shardBefore()), begin);
                     } else if (entry.number() != next[0]) {
@@ -195,8 +208,8 @@ public final class Journal implements Closeable {
         log.makeRoom(segmentBytes);
         long now = log.activeNumber();
         if (first == 0) {
-            firstSegment.keep(now);
-            first = now;
+            firstSegment.keep(log.oldestNumber());
+            first = log.oldestNumber();
         }
         if (now != segment) {
             segment = now;

@@ -11,8 +11,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The write-ahead log of one shard: numbered segments in a folder. What a segment holds is in the
@@ -50,8 +52,21 @@ public final class ShardLog implements Closeable {
     /** Where a record stands, to be forced. */
     public record Position(RecordFile file, long end) {}
 
-    /** What opening found; {@code damage} is empty if all that was ever acknowledged is there. */
-    public record Opened(ShardLog log, String damage, boolean gone) {}
+    /**
+     * Records that may have been acknowledged, and cannot be read.
+     *
+     * @param segment the last one that they can have been in
+     * @param inside whether they are bad bytes in that segment, not its end or all of it
+     */
+    public record Loss(long segment, boolean inside, String what) {}
+
+    /** What opening found; there are no losses if all that was ever acknowledged is there. */
+    public record Opened(ShardLog log, List<Loss> losses, boolean gone) {
+        /** The losses in words; empty if there are none. */
+        public String damage() {
+            return losses.stream().map(Loss::what).collect(Collectors.joining("; "));
+        }
+    }
 
     private ShardLog(
             Directory directory,
@@ -111,7 +126,7 @@ public final class ShardLog implements Closeable {
             LongFunction<RecordScan.Visitor> visitors)
             throws IOException {
         ShardLog log = new ShardLog(directory, folder, format, observer);
-        StringBuilder damage = new StringBuilder();
+        List<Loss> losses = new ArrayList<>();
         long expected = first;
         long previousEnd = -1;
         RecordScan last = null;
@@ -126,16 +141,21 @@ public final class ShardLog implements Closeable {
                 continue;
             }
             if (number != expected) {
-                say(damage, "segments " + expected + " to " + (number - 1) + " are gone");
+                String what = "segments " + expected + " to " + (number - 1) + " are gone";
+                losses.add(new Loss(number - 1, false, what));
             }
             RecordScan scan = RecordScan.scan(directory, path, format, visitors.apply(number));
             if (scan.damaged()) {
-                say(damage, scan.damage());
+                losses.add(new Loss(number, true, scan.damage()));
             } else if (scan.torn() && scan.goodEnd() > 0) {
                 RecordFile.resume(directory, path, scan.goodEnd(), observer).close();
             }
             if (previousEnd >= 0 && number == expected && previousEnd < scan.previous()) {
-                say(damage, "the segment before " + name + " was cut short");
+                losses.add(
+                        new Loss(
+                                number - 1,
+                                false,
+                                "the segment before " + name + " was cut short"));
             }
             previousEnd = scan.goodEnd();
             log.old.add(new Segment(number, path, scan.goodEnd(), null, scan.damaged()));
@@ -143,7 +163,7 @@ public final class ShardLog implements Closeable {
             expected = number + 1;
         }
         log.continueBehind(last, Math.max(first, expected));
-        return new Opened(log, damage.toString(), last == null);
+        return new Opened(log, losses, last == null);
     }
 
     /** Removes a segment that a flush left; a damaged one is kept, aside. */
@@ -182,14 +202,21 @@ public final class ShardLog implements Closeable {
     /** Whether a flush has left segments that its manifest does not count any more. */
     public static boolean anyBefore(Directory directory, String folder, long first)
             throws IOException {
+        return oldestSegment(directory, folder).orElse(first) < first;
+    }
+
+    /** The number of the oldest segment in a folder; empty if there is none. */
+    public static OptionalLong oldestSegment(Directory directory, String folder)
+            throws IOException {
         return directory.list(folder).stream()
                 .mapToLong(ShardLog::number)
-                .anyMatch(number -> number >= 0 && number < first);
+                .filter(number -> number >= 0)
+                .min();
     }
 
     /** Whether there is any segment. */
     public static boolean anySegment(Directory directory, String folder) throws IOException {
-        return directory.list(folder).stream().anyMatch(name -> number(name) >= 0);
+        return oldestSegment(directory, folder).isPresent();
     }
 
     /** Whether a shard's log is as a flush leaves it: its first segment alone, without a record. */
@@ -396,6 +423,11 @@ public final class ShardLog implements Closeable {
     /** Of the segment that takes records; of the next one while there is none. */
     long activeNumber() {
         return active == null ? nextNumber : active.number;
+    }
+
+    /** Of the first segment that there is; of the next one if there is none. */
+    long oldestNumber() {
+        return old.isEmpty() ? activeNumber() : old.peekFirst().number;
     }
 
     /** Of the last segment that there is; of the next one if there is none. */

@@ -27,15 +27,19 @@ final class FoundFiles {
         this.dataFolder = dataFolder;
     }
 
-    /** Names all block files there are: each stands for itself, and the higher stamp wins. */
-    Manifest salvaged() throws IOException {
+    /**
+     * Names all block files there are: each stands for itself, and the higher stamp wins.
+     *
+     * @param firstSegment of the shard's log
+     */
+    Manifest salvaged(long firstSegment) throws IOException {
         List<Manifest.Entry> entries = new ArrayList<>();
         for (String name : directory.list(dataFolder)) {
             if (name.endsWith(ShardFiles.SUFFIX)) {
                 entries.add(Salvage.entry(directory, dataFolder, name));
             }
         }
-        return new Manifest(firstFreeFile(), 1, 0, 0, entries);
+        return new Manifest(firstFreeFile(), firstSegment, 0, 0, entries);
     }
 
     private long firstFreeFile() throws IOException {

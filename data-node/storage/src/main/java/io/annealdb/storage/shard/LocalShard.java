@@ -82,11 +82,10 @@ public final class LocalShard implements Shard {
 
     @Override
     public boolean markWhole(int losses) throws IOException {
+        upkeep.checkpoint(); // else the next opening finds the damage of a log again
         state.lock().lock();
         try {
             state.checkOpen();
-            state.makeFolders();
-            state.log().beginUnlessThere(); // a start that finds none takes the shard for lost
         } finally {
             state.lock().unlock();
         }

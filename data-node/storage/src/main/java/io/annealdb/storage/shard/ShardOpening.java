@@ -131,11 +131,19 @@ public final class ShardOpening {
                 lost = "a record cannot be read: " + e.getMessage();
             }
         }
-        if (!lost.isEmpty()) {
+        if (!lost.isEmpty() && isLogDamageNew()) {
             shard.makeFoldersAlone();
             shard.keeper().lost();
             shard.condition().damaged("rows of it in the journal are lost: " + lost);
         }
+    }
+
+    /**
+     * A shard comes to rest without rows in a log, so it loses none there. To count the same loss
+     * at each opening would void the repair that is under way.
+     */
+    private boolean isLogDamageNew() {
+        return !again || known == ShardHealth.WHOLE;
     }
 
     /** Whether anything of a shard lies in the folders that it would have. */
@@ -279,7 +287,7 @@ public final class ShardOpening {
 
     private Manifest salvaged() throws IOException {
         orphaned = true;
-        return foundFiles.salvaged();
+        return foundFiles.salvaged(ShardLog.oldestSegment(directory, logFolder).orElse(1));
     }
 
     private void openFile(Manifest.Entry entry, BlockFile.Observer observer, List<ShardFile> opened)
@@ -335,7 +343,7 @@ public final class ShardOpening {
         if (opened.gone()) {
             missing = true;
         }
-        if (!opened.damage().isEmpty() && !missing) {
+        if (!opened.losses().isEmpty() && !missing && isLogDamageNew()) {
             damaged("log " + logFolder + ": " + opened.damage());
         }
         return opened;

@@ -168,15 +168,16 @@ public final class ShardState {
      * The active cache steps back, and an empty one takes its place, unless one is on its way into
      * a file already.
      *
+     * @param evenIfEmpty whether also without a row in the cache or the log
      * @return whether there is one to write
      */
-    public boolean stepBack() throws IOException {
+    public boolean stepBack(boolean evenIfEmpty) throws IOException {
         lock.lock();
         try {
             if (flushing != null) {
                 return true;
             }
-            if (active.isEmpty() && log.isEmpty()) {
+            if (active.isEmpty() && log.isEmpty() && !evenIfEmpty) {
                 return false;
             }
             makeFolders();

@@ -30,13 +30,15 @@ final class Flush {
     /**
      * Writes all that the shard held when this was called, and not what comes meanwhile: under load
      * that would be a second file each time, of few rows.
+     *
+     * @param evenIfEmpty whether the manifest moves on to the end of the logs also without a row
      */
-    void all() throws IOException {
+    void all(boolean evenIfEmpty) throws IOException {
         boolean leftOver = shard.flushing() != null;
-        if (shard.stepBack()) {
+        if (shard.stepBack(evenIfEmpty)) {
             write();
         }
-        if (leftOver && shard.stepBack()) {
+        if (leftOver && shard.stepBack(evenIfEmpty)) {
             write();
         }
     }

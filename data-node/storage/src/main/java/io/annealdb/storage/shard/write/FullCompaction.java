@@ -86,7 +86,7 @@ final class FullCompaction {
         shard.maintenance().lock();
         try {
             shard.underLock(shard.types()::beginRenewal);
-            new Flush(shard, digest).all();
+            new Flush(shard, digest).all(false);
         } finally {
             shard.maintenance().unlock();
         }

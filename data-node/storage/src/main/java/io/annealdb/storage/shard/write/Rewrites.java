@@ -16,13 +16,13 @@ public final class Rewrites {
     }
 
     /** Writes the caches into a file; false if the shard is closed. */
-    boolean flush() throws IOException {
+    boolean flush(boolean evenIfEmpty) throws IOException {
         shard.maintenance().lock();
         try {
             if (shard.isClosed()) {
                 return false;
             }
-            new Flush(shard, digest).all();
+            new Flush(shard, digest).all(evenIfEmpty);
             return true;
         } finally {
             shard.maintenance().unlock();

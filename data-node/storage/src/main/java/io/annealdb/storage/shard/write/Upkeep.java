@@ -38,7 +38,14 @@ public final class Upkeep {
 
     /** Writes the caches into a file, and looks what is due then. */
     public void flush() throws IOException {
-        if (rewrites.flush()) {
+        if (rewrites.flush(false)) {
+            look();
+        }
+    }
+
+    /** A flush, also of no rows: no later opening reads what the logs hold up to here. */
+    public void checkpoint() throws IOException {
+        if (rewrites.flush(true)) {
             look();
         }
     }

@@ -32,7 +32,7 @@ enum Fault {
     META_UNREACHABLE,
     /** Meta has done it, but the node does not hear of it. */
     META_REPLY_LOST,
-    /** The folders of a shard are gone when its node starts. */
+    /** The folders of a shard, or one of the two, are gone when its node starts. */
     SHARD_LOST,
     /** A block file is gone when its node starts. */
     FILE_LOST,

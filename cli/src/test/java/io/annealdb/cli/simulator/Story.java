@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * <pre>
  *   calm: start, first writes ─▶ storm: writes, deletes, rings, faults ─▶ calm: all start, hints drain
- *                                                       ─▶ one ring a shard ─▶ invariants
+ *                                                       ─▶ one ring a shard ─▶ invariants ─▶ all restart
  * </pre>
  */
 final class Story {
@@ -122,6 +122,7 @@ final class Story {
         }
         writeOnceMore();
         noteMixedTypes();
+        restartAll();
     }
 
     private void check(Invariant invariant) throws IOException {
@@ -192,6 +193,17 @@ final class Story {
             throw new BrokenInvariant("R7: in calm weather, " + write);
         }
         check(OwnersAgree.byHintsAlone()); // no ring has been over a shard that it has begun
+        check(new AcknowledgedHolds());
+    }
+
+    /** What was repaired stays so: no start finds the same damage again. */
+    private void restartAll() throws IOException {
+        world.note("all nodes lose their power, and start");
+        List<SimulatedNode> nodes = cluster.up();
+        nodes.forEach(SimulatedNode::crash);
+        nodes.forEach(SimulatedNode::start);
+        pass(Duration.ofSeconds(5));
+        check(OwnersAgree.byHintsAlone());
         check(new AcknowledgedHolds());
     }
 

@@ -207,6 +207,27 @@ class ManyShardsTest {
     }
 
     @Test
+    void aBadRecordOfTheJournalHidesNoLostSegment() throws IOException {
+        EngineOptions options =
+                new TestOptions().manyShards(64 << 10, 1_000).logSegmentBytes(8_000).build();
+        LocalEngine engine = TestEngine.open(disk, options, scheduler);
+        engine.begin(specs());
+        for (ShardSpec spec : specs()) {
+            engine.openOrCreate(spec).store(rows.mixed(3));
+        }
+        scheduler.forget();
+        disk.crash();
+        List<String> segments =
+                disk.files().stream().filter(p -> p.endsWith(".journal")).sorted().toList();
+        disk.flipBit(segments.get(0), 8 * disk.sizeOf(segments.get(0)) / 2);
+        disk.remove(segments.get(2));
+        assertThat(open().shards())
+                .filteredOn(shard -> shard.rowCount() == 0)
+                .hasSizeGreaterThan(1)
+                .allMatch(shard -> shard.health() == ShardHealth.DAMAGED);
+    }
+
+    @Test
     void aLostJournalIsNoEmptyOne() throws IOException {
         written();
         scheduler.forget();

@@ -2,13 +2,16 @@ package io.annealdb.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +34,13 @@ class RepairedShardTest {
         REMOVED,
         CUT,
         FLIPPED_IN_THE_HEADER,
-        FLIPPED_IN_THE_MIDDLE
+        FLIPPED_IN_THE_MIDDLE,
+        /** As from the snapshot of one of several disks. */
+        PUT_BACK
     }
+
+    /** The files of the node when it had stopped before. */
+    private final Map<String, byte[]> older = new HashMap<>();
 
     @ParameterizedTest
     @EnumSource(Newest.class)
@@ -71,7 +79,7 @@ class RepairedShardTest {
         return fixture.shard.trouble() + (root.equals(repaired) ? "" : " It holds other rows.");
     }
 
-    private static Fixture stopped(Newest newest) throws IOException {
+    private Fixture stopped(Newest newest) throws IOException {
         long journalBytes = newest == Newest.IN_THE_LOG ? 0 : 1 << 20;
         Fixture fixture =
                 new Fixture(
@@ -81,8 +89,14 @@ class RepairedShardTest {
                                 .logSegmentBytes(2_000)
                                 .manyShards(journalBytes, 8)
                                 .build());
+        fixture.store(20);
         fixture.store(300);
-        fixture.shard.flush();
+        fixture.engine.close();
+        fixture.disk.files().forEach(file -> older.put(file, fixture.disk.contentOf(file)));
+        fixture.open();
+        fixture.store(20);
+        fixture.store(300);
+        fixture.restart();
         fixture.shard.store(fixture.rows.delete(fixture.rows.anyStamp()));
         for (int batch = 0; batch < 8; batch++) {
             fixture.store(20);
@@ -107,20 +121,28 @@ class RepairedShardTest {
     }
 
     /** False if that cannot be done to a folder, or to an empty file. */
-    private static boolean apply(Harm harm, String path, Fixture fixture) throws IOException {
+    private boolean apply(Harm harm, String path, Fixture fixture) throws IOException {
         long size = fixture.disk.files().contains(path) ? fixture.disk.sizeOf(path) : 0;
-        if (harm != Harm.REMOVED && size == 0) {
+        if (harm != Harm.REMOVED && harm != Harm.PUT_BACK && size == 0) {
             return false;
         }
         switch (harm) {
-            case REMOVED -> {
-                fixture.disk.remove(path);
-                fixture.disk.forceFolder(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
+            case REMOVED -> remove(path, fixture);
+            case PUT_BACK -> {
+                remove(path, fixture);
+                Maps.filterKeys(older, file -> (file + "/").startsWith(path + "/"))
+                        .forEach(fixture.disk::put);
             }
+
             case CUT -> fixture.disk.cut(path, size / 2);
             case FLIPPED_IN_THE_HEADER -> fixture.disk.flipBit(path, 3);
             case FLIPPED_IN_THE_MIDDLE -> fixture.disk.flipBit(path, 4 * size);
         }
         return true;
+    }
+
+    private static void remove(String path, Fixture fixture) throws IOException {
+        fixture.disk.remove(path);
+        fixture.disk.forceFolder(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
     }
 }

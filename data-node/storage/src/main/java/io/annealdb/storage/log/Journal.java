@@ -93,12 +93,12 @@ public final class Journal implements Closeable {
             RecordFile.SyncObserver observer)
             throws IOException {
         Finds finds = new Finds();
-        boolean gone = first > 0 && !ShardLog.anySegment(root, FOLDER);
+        boolean gone = first > 0 && !ShardLog.anyFrom(root, FOLDER, first);
         long from = gone ? first + NUMBERS_SKIPPED : Math.max(1, first);
         ShardLog.Opened opened =
                 ShardLog.open(root, FOLDER, LogFormat.JOURNAL, from, observer, finds::ofSegment);
         if (gone) {
-            finds.lost(place(from, 0), "the folder " + FOLDER + " is gone");
+            finds.lost(place(from, 0), "the folder " + FOLDER + " is gone, or an older copy");
         }
         for (ShardLog.Loss loss : opened.losses()) {
             if (!loss.inside() || !finds.withGaps.contains(loss.segment())) {

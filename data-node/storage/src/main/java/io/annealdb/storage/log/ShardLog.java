@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The write-ahead log of one shard: numbered segments in a folder. What a segment holds is in the
@@ -205,13 +206,21 @@ public final class ShardLog implements Closeable {
         return oldestSegment(directory, folder).orElse(first) < first;
     }
 
+    /** Whether there is that segment, or a later one. */
+    static boolean anyFrom(Directory directory, String folder, long first) throws IOException {
+        return numbers(directory, folder).anyMatch(number -> number >= first);
+    }
+
     /** The number of the oldest segment in a folder; empty if there is none. */
     public static OptionalLong oldestSegment(Directory directory, String folder)
             throws IOException {
+        return numbers(directory, folder).min();
+    }
+
+    private static LongStream numbers(Directory directory, String folder) throws IOException {
         return directory.list(folder).stream()
                 .mapToLong(ShardLog::number)
-                .filter(number -> number >= 0)
-                .min();
+                .filter(number -> number >= 0);
     }
 
     /** Whether there is any segment. */

@@ -39,6 +39,7 @@ import java.util.function.Supplier;
  */
 public final class ShardOpening {
     private static final String GONE = "was gone when the node started";
+    private static final String JOURNAL_ENDS = "the newest segments of the journal are gone";
 
     private final ShardSpec spec;
     private final ShardServices services;
@@ -90,15 +91,28 @@ public final class ShardOpening {
      */
     public LocalShard begin(long journal) throws IOException {
         known = condition.health();
+        long place = withinJournal(journal);
         ShardState shard =
                 made(
-                        new Manifest(1, 1, 0, journal, List.of()),
+                        new Manifest(1, 1, 0, place, List.of()),
                         ShardLog.unbegun(directory, logFolder, 1, services.syncs()),
                         DeleteLog.unbegun(directory, dataFolder, spec.grid()),
                         SettlingKeeper.unbegun(directory, dataFolder),
                         false);
         replayJournal(shard);
+        if (place < journal) {
+            shard.makeFoldersAlone();
+            condition.damaged(JOURNAL_ENDS);
+        }
         return new LocalShard(shard);
+    }
+
+    /**
+     * A journal that has lost its newest segments uses their places again: new rows there must not
+     * be taken for such as are in files.
+     */
+    private long withinJournal(long place) {
+        return Math.min(place, services.journal().place());
     }
 
     private ShardState made(
@@ -188,12 +202,16 @@ public final class ShardOpening {
         int applied = renumbered ? 0 : deletes.kept().size(); // a lost end was never acknowledged
         opened.replaceAll(
                 file -> file.withDeletesApplied(Math.min(file.entry().deletesApplied(), applied)));
+        long place = withinJournal(manifest.journal());
+        if (place < manifest.journal()) {
+            damaged(JOURNAL_ENDS);
+        }
         Manifest remaining =
                 new Manifest(
                         manifest.nextFile(),
                         manifest.firstSegment(),
                         deletes.generation(),
-                        manifest.journal(),
+                        place,
                         opened.stream().map(ShardFile::entry).toList());
         if (missing || !remaining.equals(manifest) || !damage.isEmpty()) {
             remaining.replace(directory, dataFolder);

@@ -29,6 +29,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a shard costs of which there are thousands, and what becomes of them. */
 class ManyShardsTest {
@@ -225,6 +227,34 @@ class ManyShardsTest {
                 .filteredOn(shard -> shard.rowCount() == 0)
                 .hasSizeGreaterThan(1)
                 .allMatch(shard -> shard.health() == ShardHealth.DAMAGED);
+    }
+
+    /** Its places are used again then, and a manifest says that rows there are in files. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rowsAreKeptThatComeAfterTheJournalHasLostItsNewestSegment(boolean flushed)
+            throws IOException {
+        open().openOrCreate(TestEngine.spec(1)).store(rows.mixed(3));
+        disk.crash();
+        LocalEngine engine = open();
+        engine.openOrCreate(TestEngine.spec(1)).store(rows.mixed(3));
+        engine.begin(List.of(TestEngine.spec(2)));
+        if (flushed) {
+            engine.openOrCreate(TestEngine.spec(2)).store(rows.mixed(3));
+            engine.openOrCreate(TestEngine.spec(2)).flush();
+        }
+        scheduler.forget();
+        disk.crash();
+        disk.remove("journal/000000000002.journal");
+
+        Shard shard = open().openOrCreate(TestEngine.spec(2));
+        shard.store(rows.mixed(3));
+        long acknowledged = shard.rowCount();
+        scheduler.forget();
+        disk.crash();
+        shard = open().openOrCreate(TestEngine.spec(2));
+        assertThat(shard.rowCount()).isEqualTo(acknowledged);
+        assertThat(shard.trouble()).contains("journal");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Locale;
 
 /** Counts what a hop does, and reports it. For the hop's own thread. */
 final class HopMeter {
@@ -28,6 +29,7 @@ final class HopMeter {
     private long otherPayloadBytes;
     private int roundTrips;
     private long valuesExpected;
+    private long valuesUncompared;
 
     HopMeter(Hop hop, InstantSource clock, HopMonitor progress) {
         this.clock = clock;
@@ -74,6 +76,11 @@ final class HopMeter {
         show();
     }
 
+    /** These are sent, and count as missing, whether the successor has them or not. */
+    void notCompared(long valueCount) {
+        valuesUncompared += valueCount;
+    }
+
     void fileBytesSent(long bytes) {
         shardCopied = true;
         otherPayloadBytes += bytes;
@@ -113,7 +120,16 @@ final class HopMeter {
                 Math.max(0, clock.millis() - startedMillis),
                 points + Math.round(valuesExpected / valuesAPoint),
                 payloadBytes + Math.round(valuesExpected * bytesAValue),
-                "");
+                note());
+    }
+
+    private String note() {
+        return valuesUncompared == 0
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "%,d values were cheaper to send than to compare: they may not have been missing",
+                        valuesUncompared);
     }
 
     private void show() {

@@ -153,7 +153,10 @@ final class SeriesExchange {
     }
 
     private void stream(List<CellSeries> cells) {
-        cells.forEach(cell -> cell.forEachKey(series -> found.lacking(cell.cell, series)));
+        for (CellSeries cell : cells) {
+            meter.notCompared(cell.sums.values());
+            cell.forEachKey(series -> found.lacking(cell.cell, series));
+        }
     }
 
     private void list(List<CellSeries> cells) throws IOException {

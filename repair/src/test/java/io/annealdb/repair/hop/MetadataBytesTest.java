@@ -197,6 +197,7 @@ class MetadataBytesTest {
         HopReport report = hop(MILLION.lacking(PointSet.block(0, SERIES, 0, 1000)));
         assertThat(report.pointsSent()).isEqualTo(SERIES * 1000L);
         assertThat(report.roundTrips()).isEqualTo(2);
+        assertThat(report.note()).isEmpty();
         assertThat(report.metadataBytes()).isLessThanOrEqualTo(5000);
     }
 
@@ -243,5 +244,19 @@ class MetadataBytesTest {
         HopReport report = hop(pair);
         assertThat(report.metadataBytes()).isLessThanOrEqualTo(2L * series * steps);
         assertThat(report.pointsSent()).isGreaterThanOrEqualTo(missing);
+    }
+
+    @Test
+    void whatIsSentWithoutComparingIsNamed() throws IOException {
+        int series = 2000;
+        int steps = 128;
+        HopReport report =
+                hop(
+                        new Collector(series, steps, false)
+                                .lacking(PointSet.block(0, series / 2, 0, steps)));
+        assertThat(report.pointsSent()).isGreaterThan(series / 2 * steps);
+        assertThat(report.note())
+                .endsWith(
+                        "values were cheaper to send than to compare: they may not have been missing");
     }
 }

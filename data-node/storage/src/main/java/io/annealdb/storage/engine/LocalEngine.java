@@ -20,6 +20,7 @@ import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.shard.MergedNames;
 import io.annealdb.storage.shard.state.FieldInterner;
+import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.Closeable;
 import java.io.IOException;
@@ -115,6 +116,7 @@ public final class LocalEngine implements Engine {
                         options.logSegmentBytes(),
                         syncs);
         this.orphans = new OrphanFolders(root);
+        MergeQueue merges = new MergeQueue(scheduler::execute, this::merge);
         this.owner =
                 new ShardOwner(
                         identity.shards(),
@@ -124,6 +126,8 @@ public final class LocalEngine implements Engine {
                                 options.limits().compactBytesPerSecond(),
                                 clock,
                                 LocalEngine::pause),
+                        merges,
+                        scheduler::execute,
                         caches,
                         clock);
         this.databases = new Databases(this::openDatabase);
@@ -141,9 +145,18 @@ public final class LocalEngine implements Engine {
                 "storage.heap.shortage", () -> (Gauge<Integer>) () -> shortage.level().ordinal());
         registry.gauge("storage.shards", () -> (Gauge<Integer>) shards.all()::size);
         registry.gauge("storage.shards.open", () -> (Gauge<Integer>) open::size);
+        registry.gauge("storage.compactions.waiting", () -> (Gauge<Integer>) merges::size);
         registry.gauge("storage.journal.bytes", () -> (Gauge<Long>) journal::bytes);
         registry.gauge("storage.shards.unopened", () -> (Gauge<Integer>) shards::unopenedCount);
         registry.gauge("storage.read-only", () -> (Gauge<Integer>) () -> gate.isReadOnly() ? 1 : 0);
+    }
+
+    private void merge(ShardId id, Merge merge) {
+        try {
+            shards.get(List.of(id)).get(0).merge(merge);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("Shard {} is not merged: {}", id, e.getMessage()); // dropped, or closed
+        }
     }
 
     private static void pause(long millis) {

@@ -1,5 +1,6 @@
 package io.annealdb.storage.engine;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.annealdb.points.Delete;
 import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.RewritePace;
@@ -9,12 +10,14 @@ import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.shard.ShardOpening;
+import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** What shards ask of their engine while they are open, and how they are opened. */
 final class ShardOwner implements ShardServices.Owner {
@@ -22,6 +25,8 @@ final class ShardOwner implements ShardServices.Owner {
     private final OpenShards open;
     private final WriteGate gate;
     private final CompactionRate compactionRate;
+    private final MergeQueue merges;
+    private final Executor sideFiles;
     private final CacheRelief caches;
     private final InstantSource clock;
 
@@ -30,12 +35,16 @@ final class ShardOwner implements ShardServices.Owner {
             OpenShards open,
             WriteGate gate,
             CompactionRate compactionRate,
+            MergeQueue merges,
+            Executor threads,
             CacheRelief caches,
             InstantSource clock) {
         this.list = list;
         this.open = open;
         this.gate = gate;
         this.compactionRate = compactionRate;
+        this.merges = merges;
+        this.sideFiles = MoreExecutors.newSequentialExecutor(threads);
         this.caches = caches;
         this.clock = clock;
     }
@@ -63,6 +72,16 @@ final class ShardOwner implements ShardServices.Owner {
     @Override
     public RewritePace compactionPace(RewritePace giveUp) {
         return compactionRate.pace(giveUp);
+    }
+
+    @Override
+    public void planMerge(ShardState shard, Merge merge) {
+        merges.add(shard.spec().id(), merge, shard.files().files().size());
+    }
+
+    @Override
+    public Executor sideFiles() {
+        return sideFiles;
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
+import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardCondition;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
@@ -268,6 +269,15 @@ public final class HeldShard implements Shard {
     /** Opens it, and has its files merged soon. */
     public void mergeCold() throws IOException {
         work(shard -> shard.upkeep().mergeCold());
+    }
+
+    /** Runs a merge that it has planned; if it has come to rest since, it does so again. */
+    public void merge(Merge merge) throws IOException {
+        lookAndRest(
+                shard -> {
+                    shard.upkeep().run(merge);
+                    return shard;
+                });
     }
 
     /** When it was last written to, as far as that is known; 0: not since the start. */

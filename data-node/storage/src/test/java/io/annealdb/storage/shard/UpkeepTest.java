@@ -8,9 +8,28 @@ import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UpkeepTest {
+    /** Else one delete over years would keep all their shards open. */
+    @Test
+    void aShardRestsWhileItWaitsForItsMergeAndAfterIt() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.store(30);
+        fixture.shard.flush();
+        fixture.shard.store(fixture.rows.delete(fixture.rows.nextStamp()));
+        List<String> before = fixture.blockFiles();
+        fixture.shard
+                .settling()
+                .adopt(SettledCells.NONE.adopt(fixture.rows.nextStamp().hlc(), CellSet.NONE));
+        HeldShard held = (HeldShard) fixture.shard;
+        assertThat(held.rest()).isTrue();
+        fixture.scheduler.runAll();
+        assertThat(held.isOpen()).isFalse();
+        assertThat(fixture.blockFiles()).doesNotContainAnyElementsOf(before);
+    }
+
     /** On a full disk each idle shard began again every few seconds. */
     @Test
     void aMergeThatFailedIsTriedAgainOnlyOnceTheShardHasChanged() throws IOException {

@@ -95,7 +95,7 @@ public final class SubcellReader {
                 return;
             }
         }
-        services.scheduler().execute(() -> write(file));
+        services.owner().sideFiles().execute(() -> write(file));
     }
 
     private void write(ShardFile file) {

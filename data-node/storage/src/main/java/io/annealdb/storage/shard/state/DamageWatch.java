@@ -72,7 +72,7 @@ public final class DamageWatch implements BlockFile.Observer {
 
     @Override
     public void unindexed(BlockFile file) {
-        services.scheduler().execute(() -> writeIndex(file));
+        services.owner().sideFiles().execute(() -> writeIndex(file));
     }
 
     private void writeIndex(BlockFile file) {

@@ -14,6 +14,7 @@ import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.metrics.StorageMetrics;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 
 /** What a shard needs of its engine. */
 public record ShardServices(
@@ -52,6 +53,12 @@ public record ShardServices(
 
         /** Of a compaction, which asks in between whether it is to be given up. */
         RewritePace compactionPace(RewritePace giveUp);
+
+        /** Has the files of a shard merged when its turn comes, also if it rests by then. */
+        void planMerge(ShardState shard, Merge merge);
+
+        /** Runs what writes an index or sums beside a file: one at a time, as each takes heap. */
+        Executor sideFiles();
 
         /** The caches of a shard have grown by so much, or shrunk. */
         void cached(CacheSize more);

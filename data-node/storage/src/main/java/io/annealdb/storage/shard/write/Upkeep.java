@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.write;
 
 import io.annealdb.storage.HeapShortException;
+import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -19,14 +20,9 @@ public final class Upkeep {
     /** So the deletes of a large shard that is written to go by the hundred, not each by itself. */
     static final long REWRITE_BYTES_PER_DELETE = 8L << 20;
 
-    /** A way to merge files. */
-    private interface Merge {
-        void run() throws IOException;
-    }
-
     private final ShardState shard;
     private final Rewrites rewrites;
-    private boolean planned;
+    private boolean running;
 
     /** A shard that could not be merged waits for a change of it, or for the next start. */
     private boolean refused;
@@ -67,31 +63,36 @@ public final class Upkeep {
      * Called now and then while writes pause and all is in files: makes one of them if that is
      * cheap.
      *
-     * @return whether that, or other work on the files, is under way
+     * @return whether that, or other work on the files, waits or is under way
      */
     public synchronized boolean mergeAlike() {
-        if (!planned
-                && !refused
-                && Compaction.alike(shard.files().files(), shard.services().options())) {
-            plan(rewrites::compactAlike);
+        boolean due =
+                mayPlan() && Compaction.alike(shard.files().files(), shard.services().options());
+        if (due) {
+            plan(Merge.ALIKE);
         }
-        return planned;
+        return due || running;
     }
 
     /**
      * Called now and then while the shard is cold: makes one file of all, or few.
      *
-     * @return whether that, or other work on the files, is under way
+     * @return whether that, or other work on the files, waits or is under way
      */
     public synchronized boolean mergeCold() {
-        if (!planned && !refused && !isMerged()) {
-            plan(rewrites::compactFully);
+        boolean due = mayPlan() && !isMerged();
+        if (due) {
+            plan(Merge.FULL);
         }
-        return planned;
+        return due || running;
     }
 
     public synchronized boolean isIdle() {
-        return !planned;
+        return !running;
+    }
+
+    private boolean mayPlan() {
+        return !running && !refused;
     }
 
     /** Whether even a cold shard would have nothing merged. */
@@ -104,18 +105,17 @@ public final class Upkeep {
     }
 
     private synchronized void look(boolean idle) {
-        if (planned || refused) {
+        if (!mayPlan()) {
             return;
         }
         boolean purge = worthPurging(idle);
         if (purge || hasManyFiles()) {
-            plan(purge ? rewrites::compactFully : rewrites::compact);
+            plan(purge ? Merge.FULL : Merge.SOME);
         }
     }
 
     private void plan(Merge merge) {
-        planned = true;
-        shard.services().scheduler().execute(() -> run(merge));
+        shard.services().owner().planMerge(shard, merge);
     }
 
     private boolean hasManyFiles() {
@@ -127,9 +127,17 @@ public final class Upkeep {
         return settled > 0 && (idle || shard.files().bytes() <= settled * REWRITE_BYTES_PER_DELETE);
     }
 
-    private void run(Merge merge) {
+    /** Runs a merge that was planned, on the caller's thread. */
+    public void run(Merge merge) {
+        synchronized (this) {
+            running = true;
+        }
         try {
-            merge.run();
+            switch (merge) {
+                case SOME -> rewrites.compact();
+                case ALIKE -> rewrites.compactAlike();
+                case FULL -> rewrites.compactFully();
+            }
         } catch (HeapShortException e) {
             LOG.debug("{} is compacted later: {}", shard, e.getMessage());
         } catch (IOException | RuntimeException e) {
@@ -142,7 +150,7 @@ public final class Upkeep {
             }
         } finally {
             synchronized (this) {
-                planned = false;
+                running = false;
             }
         }
     }

@@ -146,7 +146,10 @@ public final class RepairTable {
     private static String summary(RepairReport report, Terminal terminal) {
         RepairReport.Totals totals = report.totals();
         long certified = report.shards().stream().filter(RepairReport.Shard::certified).count();
-        long equal = report.shards().stream().filter(RepairTable::wasEqual).count();
+        long equal =
+                report.shards().stream()
+                        .filter(shard -> wasEqual(shard) && shard.absent().isEmpty())
+                        .count();
         long copied =
                 report.shards().stream()
                         .flatMap(shard -> shard.hops().stream())

@@ -137,7 +137,7 @@ public final class MetaNode implements Closeable {
                         new RepairRunner(
                                 log,
                                 progress,
-                                liveness.closed(),
+                                liveness,
                                 channels,
                                 seams.clock(),
                                 seams.scheduler(),

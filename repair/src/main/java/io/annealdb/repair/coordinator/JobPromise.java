@@ -32,6 +32,9 @@ final class JobPromise {
     /** What a ring over a shard rests on. */
     private record Ground(OwnerSet owners, Set<NodeId> away, Set<NodeId> broken, Duration ring) {}
 
+    /** To find that no two owners of a shard answer, and to record it. */
+    private static final Duration WITHOUT_RING = Duration.ofSeconds(1);
+
     private final long jobId;
     private final ShardOwners shards;
     private final JobJournal journal;
@@ -101,7 +104,7 @@ final class JobPromise {
                 new TreeSet<>(gathering.absent()),
                 broken,
                 live < 2
-                        ? Duration.ZERO
+                        ? WITHOUT_RING
                         : ConvergenceBound.ofRing(live, bytes, job.order().rate(), hopTimeout)
                                 .latest());
     }

@@ -10,15 +10,18 @@ import io.annealdb.repair.owner.Owners;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks owners for their roots. An owner that does not answer is asked once more after a pause, for
- * it may just be starting. For one thread.
+ * it may just be starting; a job does so once, and not for each of the owner's shards. For one
+ * thread.
  */
 public final class RootGatherer {
     private static final Logger log = LoggerFactory.getLogger(RootGatherer.class);
@@ -28,6 +31,9 @@ public final class RootGatherer {
     private final Sleeper sleeper;
     private final Duration pause;
     private long bytes;
+
+    /** Those that did not answer after the pause, and have not since. */
+    private final Set<NodeId> away = new HashSet<>();
 
     /**
      * @param ends hears of each fence that is set
@@ -50,11 +56,13 @@ public final class RootGatherer {
     public Map<ShardId, Gathering> gather(GatherOrder order) throws InterruptedException {
         SortedMap<NodeId, RootsQuestion> asked = order.questions();
         Map<NodeId, OwnerRoots> answers = ask(asked);
-        if (answers.size() < asked.size()) {
+        asked.keySet().removeIf(owner -> answers.containsKey(owner) || away.contains(owner));
+        if (!asked.isEmpty()) {
             sleeper.sleep(pause);
-            asked.keySet().removeAll(answers.keySet());
             answers.putAll(ask(asked));
+            away.addAll(asked.keySet());
         }
+        away.removeAll(answers.keySet());
         Map<ShardId, Gathering> gathered = new LinkedHashMap<>();
         order.shards()
                 .forEach(
@@ -83,8 +91,12 @@ public final class RootGatherer {
                         bytes += answer.messageBytes();
                         answers.put(owner, answer);
                     } catch (OwnerUnavailableException e) {
-                        log.info(
-                                "node {} does not answer for its roots: {}", owner, e.getMessage());
+                        if (!away.contains(owner)) {
+                            log.info(
+                                    "node {} does not answer for its roots: {}",
+                                    owner,
+                                    e.getMessage());
+                        }
                     }
                     if (question.fenced()) {
                         ends.fenced(owner, question); // also if its answer was lost

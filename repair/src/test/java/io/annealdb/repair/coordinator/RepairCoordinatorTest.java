@@ -108,6 +108,21 @@ class RepairCoordinatorTest {
     }
 
     @Test
+    void anOwnerThatIsAwayIsWaitedForOnceHoweverManyShardsItHas() {
+        TestCluster cluster = TestCluster.of(2);
+        for (int shard = 100; shard < 200; shard++) {
+            cluster.addShard(new ShardId(shard), 2);
+        }
+        cluster.kill(2);
+        cluster.startJob(1, false);
+        RepairJob job = cluster.run();
+        assertThat(job.state()).isEqualTo(JobState.DONE);
+        assertThat(job.shards()).hasSize(101).allMatch(shard -> shard.absent().size() == 1);
+        assertThat(cluster.now)
+                .isEqualTo(TestCluster.T0.plus(CoordinatorTimes.DEFAULT.gatherPause()));
+    }
+
+    @Test
     void ifAnOwnerDiesTheRingStartsAgainWithThoseLeft() {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);

@@ -63,7 +63,9 @@ public final class BackgroundRepair implements Leadership.Listener, Closeable {
             String name) {
         this.cluster =
                 new LeaderWatch(
-                        log::image, liveness, new DataNodeOwners(channels, log::image, clock));
+                        log::image,
+                        liveness,
+                        new DataNodeOwners(channels, log::image, liveness, clock));
         this.jobs = new LeaderJobs(log, certificates, clock, random);
         this.clock = clock;
         this.name = name;

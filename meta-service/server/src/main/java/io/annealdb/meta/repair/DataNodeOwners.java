@@ -5,6 +5,8 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.image.repair.RepairCodec;
 import io.annealdb.image.repair.RootsCodec;
+import io.annealdb.meta.liveness.Liveness;
+import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
@@ -36,6 +38,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -61,8 +64,14 @@ final class DataNodeOwners implements Owners {
     private final Channels channels;
     private final Supplier<ClusterImage> image;
     private final InstantSource clock;
+    private final DeadNodes dead;
 
-    DataNodeOwners(Channels channels, Supplier<ClusterImage> image, InstantSource clock) {
+    DataNodeOwners(
+            Channels channels,
+            Supplier<ClusterImage> image,
+            LivenessTable liveness,
+            InstantSource clock) {
+        this.dead = new DeadNodes(node -> liveness.stateOf(node) == Liveness.DEAD, clock);
         this.channels = channels;
         this.image = image;
         this.clock = clock;
@@ -72,10 +81,7 @@ final class DataNodeOwners implements Owners {
     public OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException {
         RootsRequest request = RootsCodec.encode(question);
         try {
-            RootsReply reply =
-                    DataNodeGrpc.newBlockingStub(channelTo(owner))
-                            .withDeadlineAfter(ROOTS_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                            .roots(request);
+            RootsReply reply = stubUnlessDead(owner, ROOTS_MILLIS_MAX).roots(request);
             OwnerRoots roots = RootsCodec.decode(owner, request, reply);
             for (RootsQuestion.Asked asked : question.shards()) {
                 if (!roots.byShard().containsKey(asked.shard())) {
@@ -302,12 +308,21 @@ final class DataNodeOwners implements Owners {
     @Override
     public void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
         try {
-            DataNodeGrpc.newBlockingStub(channelTo(owner))
-                    .withDeadlineAfter(RING_ENDED_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .ringEnded(OrderCodec.encode(ended));
+            stubUnlessDead(owner, RING_ENDED_MILLIS_MAX).ringEnded(OrderCodec.encode(ended));
         } catch (StatusRuntimeException e) {
             throw away(owner, e.getStatus(), e);
         }
+    }
+
+    private DataNodeGrpc.DataNodeBlockingStub stubUnlessDead(NodeId node, long usualMillis)
+            throws OwnerUnavailableException {
+        OptionalLong millis = dead.deadline(node, usualMillis);
+        if (millis.isEmpty()) {
+            throw new OwnerUnavailableException(
+                    node, nameOf(node) + " does not answer, and sends no heartbeats");
+        }
+        return DataNodeGrpc.newBlockingStub(channelTo(node))
+                .withDeadlineAfter(millis.getAsLong(), TimeUnit.MILLISECONDS);
     }
 
     private Channel channelTo(NodeId node) throws OwnerUnavailableException {
@@ -321,6 +336,7 @@ final class DataNodeOwners implements Owners {
     }
 
     private OwnerUnavailableException away(NodeId node, Status status, Throwable cause) {
+        dead.failed(node);
         return new OwnerUnavailableException(
                 node, nameOf(node) + " does not answer: " + describe(status), cause);
     }

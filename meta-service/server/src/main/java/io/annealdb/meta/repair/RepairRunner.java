@@ -2,8 +2,8 @@ package io.annealdb.meta.repair;
 
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
-import io.annealdb.image.ClosedStamps;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.meta.log.Leadership;
 import io.annealdb.meta.log.RaftLog;
 import io.annealdb.points.time.Scheduler;
@@ -63,7 +63,7 @@ public final class RepairRunner implements Leadership.Listener, Closeable {
     public RepairRunner(
             RaftLog log,
             LiveProgress progress,
-            ClosedStamps closed,
+            LivenessTable liveness,
             Channels channels,
             InstantSource clock,
             Scheduler scheduler,
@@ -75,8 +75,8 @@ public final class RepairRunner implements Leadership.Listener, Closeable {
         this.journal = new RaftJournal(log, clock);
         this.coordinator =
                 new RepairCoordinator(
-                        new DataNodeOwners(channels, log::image, clock),
-                        new ImageOwners(log::image, closed),
+                        new DataNodeOwners(channels, log::image, liveness, clock),
+                        new ImageOwners(log::image, liveness.closed()),
                         journal,
                         progress,
                         Sleeper.THREAD,

@@ -85,7 +85,7 @@ public final class LocalEngine implements Engine {
     private Scheduler.Task rests = () -> {};
     private Scheduler.Task seriesSweeps = () -> {};
     private Scheduler.Task roomMaking = () -> {};
-    private boolean closed;
+    private volatile boolean closed;
 
     private LocalEngine(
             EngineOptions options,
@@ -155,7 +155,13 @@ public final class LocalEngine implements Engine {
         try {
             shards.get(List.of(id)).get(0).merge(merge);
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("Shard {} is not merged: {}", id, e.getMessage()); // dropped, or closed
+            if (!closed && shards.get(id).isPresent()) {
+                metrics.failures.inc();
+                LOG.warn(
+                        "Shard {} could not be opened to merge its files; they stay as they are",
+                        id,
+                        e);
+            }
         }
     }
 

@@ -200,7 +200,11 @@ final class Story {
     private void restartAll() throws IOException {
         world.note("all nodes lose their power, and start");
         List<SimulatedNode> nodes = cluster.up();
+        boolean crashedInTheStorm = world.faults.contains(Fault.CRASHED);
         nodes.forEach(SimulatedNode::crash);
+        if (!crashedInTheStorm) {
+            world.faults.remove(Fault.CRASHED); // the tally is of what storms bring
+        }
         nodes.forEach(SimulatedNode::start);
         pass(Duration.ofSeconds(5));
         check(OwnersAgree.byHintsAlone());

@@ -138,11 +138,11 @@ public final class Journal implements Closeable {
                     Entry entry = Entry.read(payload);
                     if (entry.number() != next[0]) {
                         withGaps.add(segment);
-                    }
-                    if (entry.number() == next[0] + 1) {
-                        lost.put(new ShardId(entry.shardBefore()), begin);
-                    } else if (entry.number() != next[0]) {
-                        lost(begin, "records of it are bad");
+                        if (entry.number() == next[0] + 1) {
+                            lost.put(new ShardId(entry.shardBefore()), begin);
+                        } else {
+                            lost(begin, "records of it are bad");
+                        }
                     }
                     next[0] = entry.number() + 1;
                     found.computeIfAbsent(entry.shard(), id -> new ArrayList<>())

@@ -51,7 +51,11 @@ class ManyShardsTest {
     }
 
     private LocalEngine written() throws IOException {
-        LocalEngine engine = open();
+        return written(OPTIONS);
+    }
+
+    private LocalEngine written(EngineOptions options) throws IOException {
+        LocalEngine engine = TestEngine.open(disk, options, scheduler);
         engine.begin(specs());
         for (ShardSpec spec : specs()) {
             engine.openOrCreate(spec).store(rows.mixed(3));
@@ -210,13 +214,7 @@ class ManyShardsTest {
 
     @Test
     void aBadRecordOfTheJournalHidesNoLostSegment() throws IOException {
-        EngineOptions options =
-                new TestOptions().manyShards(64 << 10, 1_000).logSegmentBytes(8_000).build();
-        LocalEngine engine = TestEngine.open(disk, options, scheduler);
-        engine.begin(specs());
-        for (ShardSpec spec : specs()) {
-            engine.openOrCreate(spec).store(rows.mixed(3));
-        }
+        written(new TestOptions().manyShards(64 << 10, 1_000).logSegmentBytes(8_000).build());
         scheduler.forget();
         disk.crash();
         List<String> segments =

@@ -12,13 +12,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UpkeepTest {
-    /** Else one delete over years would keep all their shards open. */
-    @Test
-    void aShardRestsWhileItWaitsForItsMergeAndAfterIt() throws IOException {
+    private static Fixture withAFileAndADelete() throws IOException {
         Fixture fixture = new Fixture(1);
         fixture.store(30);
         fixture.shard.flush();
         fixture.shard.store(fixture.rows.delete(fixture.rows.nextStamp()));
+        return fixture;
+    }
+
+    /** Else one delete over years would keep all their shards open. */
+    @Test
+    void aShardRestsWhileItWaitsForItsMergeAndAfterIt() throws IOException {
+        Fixture fixture = withAFileAndADelete();
         List<String> before = fixture.blockFiles();
         fixture.shard
                 .settling()
@@ -33,10 +38,7 @@ class UpkeepTest {
     /** On a full disk each idle shard began again every few seconds. */
     @Test
     void aMergeThatFailedIsTriedAgainOnlyOnceTheShardHasChanged() throws IOException {
-        Fixture fixture = new Fixture(1);
-        fixture.store(30);
-        fixture.shard.flush();
-        fixture.shard.store(fixture.rows.delete(fixture.rows.nextStamp()));
+        Fixture fixture = withAFileAndADelete();
         fixture.engine.close();
         fixture.scheduler.forget();
         int[] tries = {0};

@@ -1,6 +1,6 @@
 package io.annealdb.storage.shard.state;
 
-/** What is to be merged of a shard's files; a later one does all that an earlier one would. */
+/** What is to be merged of a shard's files; of two that wait, the later constant is run. */
 public enum Merge {
     /** Some, until they are few. */
     SOME,

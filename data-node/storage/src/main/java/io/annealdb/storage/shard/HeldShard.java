@@ -261,7 +261,7 @@ public final class HeldShard implements Shard {
         }
     }
 
-    /** Whether it rests, and has files that are merged once it is cold. */
+    /** Whether it rests, and has files that are merged, or deletes that go, once it is cold. */
     public boolean restsUnmerged() {
         return atRest().filter(resting -> !resting.merged()).isPresent();
     }

@@ -13,7 +13,7 @@ import org.roaringbitmap.RoaringBitmap;
  * @param root empty if it was not asked for since the shard was last changed
  * @param deletes whether it has any
  * @param series their numbers; empty if they were not asked for since the shard was opened
- * @param merged whether even a cold shard would have no files merged
+ * @param merged whether even a cold shard would have no files merged, and no deletes purged
  */
 record Rest(
         Optional<ShardRoot> root,

@@ -1,9 +1,12 @@
 package io.annealdb.storage.shard;
 
 import com.google.common.collect.Comparators;
+import io.annealdb.points.Delete;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.block.BlockFile;
@@ -17,6 +20,7 @@ import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.Manifest;
 import io.annealdb.storage.shard.state.SettlingState;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,15 +31,17 @@ import java.util.Optional;
  */
 final class RestReader {
     private final Directory directory;
+    private final GridGeometry grid;
     private final String dataFolder;
     private final String logFolder;
     private Stamp highest = Stamp.NONE;
-    private boolean hasDeletes;
+    private final List<Delete> deletes = new ArrayList<>();
     private long bytes;
     private long rows;
 
     private RestReader(Directory directory, ShardSpec spec) {
         this.directory = directory;
+        this.grid = spec.grid();
         this.dataFolder = ShardFolders.dataFolder(spec);
         this.logFolder = ShardFolders.logFolder(spec);
     }
@@ -75,14 +81,19 @@ final class RestReader {
         return Optional.of(
                 new Rest(
                         Optional.empty(),
-                        hasDeletes,
+                        !deletes.isEmpty(),
                         settling.fence(),
                         settling.settled(),
                         highest,
                         bytes,
                         rows,
                         Optional.empty(),
-                        manifest.files().size() <= 1));
+                        manifest.files().size() <= 1 && !anySettled(settling.settled())));
+    }
+
+    private boolean anySettled(SettledCells settled) {
+        return deletes.stream()
+                .anyMatch(delete -> settled.reach(delete.stamp().hlc(), grid.cellsOf(delete)));
     }
 
     /** Whether the log of deletes is whole. */
@@ -93,8 +104,9 @@ final class RestReader {
                         dataFolder + "/" + name,
                         LogFormat.DELETE_LOG,
                         (kind, payload, position) -> {
-                            hasDeletes = true;
-                            raise(DeleteCodec.decode(payload, 0, payload.length).stamp());
+                            Delete delete = DeleteCodec.decode(payload, 0, payload.length);
+                            deletes.add(delete);
+                            raise(delete.stamp());
                         });
         bytes += scan.size();
         return scan.isWhole();

@@ -3,6 +3,8 @@ package io.annealdb.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Fence;
 import io.annealdb.storage.Shard;
@@ -155,5 +157,24 @@ class ClosedAtStartTest {
                 .filter(shard -> ((HeldShard) shard).isUnchecked())
                 .map(shard -> shard.spec().id().value())
                 .toList();
+    }
+
+    @Test
+    void aPurgeThatWasWaitingIsNotForgotten() throws IOException {
+        fixture.shard.compactFully();
+        shard().store(fixture.rows.delete(fixture.rows.nextStamp()));
+        fixture.restart();
+        assertThat(shard().restsUnmerged()).as("its delete has not settled").isFalse();
+
+        shard().settling()
+                .adopt(SettledCells.NONE.adopt(shard().highestStamp().hlc(), CellSet.NONE));
+        fixture.scheduler.forget();
+        fixture.crash();
+        assertThat(shard().restsUnmerged()).isTrue();
+
+        shard().mergeCold();
+        fixture.scheduler.runAll();
+        fixture.restart();
+        assertThat(shard().restsUnmerged()).isFalse();
     }
 }

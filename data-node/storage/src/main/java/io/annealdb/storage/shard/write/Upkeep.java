@@ -101,7 +101,8 @@ public final class Upkeep {
     }
 
     private boolean isMerged() {
-        return MergeGroups.merged(shard.files().files(), shard.services().options());
+        return !worthPurging(true)
+                && MergeGroups.merged(shard.files().files(), shard.services().options());
     }
 
     private synchronized void look(boolean idle) {

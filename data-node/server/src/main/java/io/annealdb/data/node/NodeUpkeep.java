@@ -67,11 +67,11 @@ final class NodeUpkeep implements Closeable {
         images.onChange(this::countClocks);
         followShards(images.image());
         images.onChange(this::followShards);
-        images.onChange(image -> around.scheduler().execute(() -> held.tell(image)));
+        images.onChange(new NewestImage(around.scheduler(), held::tell));
         payments.follow(images.image());
         images.onChange(payments::follow);
         adoption.follow(images.image());
-        images.onChange(image -> around.scheduler().execute(() -> adoption.follow(image)));
+        images.onChange(new NewestImage(around.scheduler(), adoption::follow));
     }
 
     void start() {

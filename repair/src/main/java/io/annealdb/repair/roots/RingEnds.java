@@ -30,6 +30,7 @@ public final class RingEnds {
     private final String repairId;
     private final Owners owners;
     private final Map<ShardId, Set<NodeId>> fences = new HashMap<>();
+    private final Set<NodeId> unnotified = new TreeSet<>();
 
     public RingEnds(String repairId, Owners owners) {
         this.repairId = repairId;
@@ -128,8 +129,14 @@ public final class RingEnds {
             owners.ringEnded(owner, ended);
             return true;
         } catch (OwnerUnavailableException e) {
-            // It has what the ring brought it; the next repair tells it that it is whole.
-            log.warn("node {} has not heard of the end of {}: {}", owner, ended, e.getMessage());
+            // It has what the ring brought it. One warning for all shards of the job.
+            if (unnotified.add(owner)) {
+                log.warn(
+                        "Node {} was not notified that rings of repair {} have ended: {}. The next repair does that.",
+                        owner,
+                        repairId,
+                        e.getMessage());
+            }
             return false;
         }
     }

@@ -40,6 +40,9 @@ public interface Engine extends Closeable {
      */
     Shard openAsMissing(ShardSpec spec) throws IOException;
 
+    /** The same of a shard that this node is to become an owner of: nothing was lost. */
+    Shard openToFill(ShardSpec spec) throws IOException;
+
     /** The shard if this folder has held it, whatever its health. */
     Optional<Shard> shard(ShardId id);
 

@@ -79,6 +79,9 @@ public final class OwnedShards {
     }
 
     private Shard open(ClusterImage image, ShardPlace place, ShardSpec spec) throws IOException {
+        if (isFilledAt(self, image, spec.id())) {
+            return engine.openToFill(spec);
+        }
         return isLost(image, place) ? engine.openAsMissing(spec) : engine.openOrCreate(spec);
     }
 

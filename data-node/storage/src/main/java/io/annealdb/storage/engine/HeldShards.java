@@ -11,6 +11,7 @@ import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.ShardFolders;
+import io.annealdb.storage.shard.state.ShardCondition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -33,6 +34,17 @@ import org.slf4j.LoggerFactory;
  */
 final class HeldShards {
     private static final Logger LOG = LoggerFactory.getLogger(HeldShards.class);
+
+    /** Where the content of a shard is that this folder does not hold. */
+    enum Origin {
+        /** It has none. */
+        NEW,
+        /** It was here. */
+        LOST,
+        /** They will copy it here. */
+        OTHER_OWNERS
+    }
+
     private static final Duration OPEN_AGAIN = Duration.ofSeconds(5);
 
     /** Threads that help to open shards at a start; each holds a log in memory. */
@@ -206,17 +218,13 @@ final class HeldShards {
         return opened;
     }
 
-    /**
-     * A shard that is not held, or not open yet.
-     *
-     * @param missing whether the node owns it, and the folder should have it
-     */
-    HeldShard open(ShardSpec spec, boolean missing) throws IOException {
+    /** A shard that is not held, or not open yet. */
+    HeldShard open(ShardSpec spec, Origin origin) throws IOException {
         if (dropped.holds(spec.id())) {
             return bringBack(spec);
         }
         Unopened unable = unopened.get(spec.id());
-        return unable != null ? openAgain(unable) : make(spec, missing);
+        return unable != null ? openAgain(unable) : make(spec, origin);
     }
 
     private HeldShard bringBack(ShardSpec spec) throws IOException {
@@ -257,15 +265,15 @@ final class HeldShards {
                         .isEmpty();
     }
 
-    private HeldShard make(ShardSpec spec, boolean missing) throws IOException {
-        if (!missing) {
+    private HeldShard make(ShardSpec spec, Origin origin) throws IOException {
+        if (origin == Origin.NEW) {
             begin(List.of(spec));
             if (shards.containsKey(spec.id())) {
                 return shards.get(spec.id());
             }
         }
         try {
-            return makeWithFolders(spec, missing);
+            return makeWithFolders(spec, origin);
         } catch (IOException | RuntimeException e) {
             sweepAfter(e, spec);
             throw e;
@@ -283,11 +291,11 @@ final class HeldShards {
         }
     }
 
-    private HeldShard makeWithFolders(ShardSpec spec, boolean missing) throws IOException {
+    private HeldShard makeWithFolders(ShardSpec spec, Origin origin) throws IOException {
         HeldShard shard = held(new ShardList.Entry(spec, ShardHealth.WHOLE, ""));
         try {
             shard.opened();
-            list(shard, missing);
+            list(shard, origin);
         } catch (IOException | RuntimeException e) {
             shard.close();
             throw e;
@@ -296,13 +304,22 @@ final class HeldShards {
         return shard;
     }
 
-    private void list(HeldShard shard, boolean missing) throws IOException {
-        boolean held = shard.rowCount() > 0 || shard.health() != ShardHealth.WHOLE;
-        if (missing || held) {
-            shard.markMissing(
-                    missing
+    private void list(HeldShard shard, Origin origin) throws IOException {
+        if (origin == Origin.OTHER_OWNERS) {
+            LOG.info(
+                    "Shard {} of database {} is to be copied to this node.",
+                    shard.spec().id(),
+                    shard.spec().database());
+            shard.markMissing("it is being copied to this node");
+        } else if (origin == Origin.LOST
+                || shard.rowCount() > 0
+                || shard.health() != ShardHealth.WHOLE) {
+            String why =
+                    origin == Origin.LOST
                             ? "this data folder does not have it, but the node owns it"
-                            : "its folder was found, but not in the list of shards held");
+                            : "its folder was found, but not in the list of shards held";
+            ShardCondition.logLoss(shard.spec(), why);
+            shard.markMissing(why);
         } else {
             list.put(new ShardList.Entry(shard.spec(), ShardHealth.WHOLE, ""));
         }

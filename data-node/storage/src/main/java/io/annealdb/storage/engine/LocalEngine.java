@@ -265,21 +265,26 @@ public final class LocalEngine implements Engine {
 
     @Override
     public synchronized Shard openOrCreate(ShardSpec spec) throws IOException {
-        return open(spec, false);
+        return open(spec, HeldShards.Origin.NEW);
     }
 
     @Override
     public synchronized Shard openAsMissing(ShardSpec spec) throws IOException {
-        return open(spec, true);
+        return open(spec, HeldShards.Origin.LOST);
     }
 
-    private Shard open(ShardSpec spec, boolean missing) throws IOException {
+    @Override
+    public synchronized Shard openToFill(ShardSpec spec) throws IOException {
+        return open(spec, HeldShards.Origin.OTHER_OWNERS);
+    }
+
+    private Shard open(ShardSpec spec, HeldShards.Origin origin) throws IOException {
         Optional<Shard> known = shards.get(spec.id());
         if (known.isPresent()) {
             return known.get();
         }
         checkOpen();
-        return shards.open(spec, missing);
+        return shards.open(spec, origin);
     }
 
     @Override

@@ -57,8 +57,8 @@ public final class ShardCondition {
         return true;
     }
 
-    /** What was here is gone; durable on return. */
-    synchronized void missing(String why) throws IOException {
+    /** Says that what was here is gone, and what to do. */
+    public static void logLoss(ShardSpec spec, String why) {
         LOG.error(
                 "Shard {} of database {} is missing: {}. It is not read as empty; it waits for a"
                         + " repair: run `anneal repair start --shard {}`.",
@@ -66,6 +66,10 @@ public final class ShardCondition {
                 spec.database(),
                 why,
                 spec.id());
+    }
+
+    /** Its content is not here; durable on return. */
+    synchronized void missing(String why) throws IOException {
         losses++;
         services.owner().keepHealth(spec, ShardHealth.MISSING, why);
         health = ShardHealth.MISSING;

@@ -88,6 +88,7 @@ final class SimulatedPeer implements Peer {
                                                 delete.databaseId(),
                                                 DeleteCodec.decode(bytes, 0, bytes.length),
                                                 delete.fresh(),
+                                                delete.retry(),
                                                 delete.shardsBelow(),
                                                 delete.ownerEpoch())));
     }

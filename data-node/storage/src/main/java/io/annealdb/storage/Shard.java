@@ -88,7 +88,7 @@ public interface Shard {
 
     /**
      * A fresh delete; shadowed if its stamp is not above every stamp that the shard holds, the
-     * fence and what has settled.
+     * fence and what has settled; a stamp above the answer is above all three.
      */
     FreshOutcome deleteFresh(Delete delete) throws IOException;
 

@@ -164,6 +164,27 @@ class ShardTest {
         assertThat(read(fixture.shard, "v")).containsExactly(integer(4));
     }
 
+    @Test
+    void aDropThatComesAfterLaterWritesLeavesTheirTypesAlone() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.store(row(1, "flushed", number(1), stamp(1)));
+        fixture.shard.flush();
+        fixture.store(row(2, "later_flushed", number(2), stamp(11)));
+        fixture.shard.flush();
+        fixture.store(row(3, "cached", number(3), stamp(2)));
+        fixture.store(row(4, "later_cached", number(4), stamp(12)));
+        SeriesPredicate cpu = new SeriesPredicate.MeasurementIs("cpu");
+        fixture.shard.storeLate(new Delete(stamp(10), cpu, Long.MIN_VALUE, Long.MAX_VALUE));
+        for (int start = 0; start < 2; start++) {
+            try (ShardView view = fixture.shard.view()) {
+                assertThat(view.fields("cpu")).containsOnlyKeys("later_flushed", "later_cached");
+            }
+            fixture.restart();
+        }
+        assertThat(refused(fixture, row(5, "cached", integer(5), stamp(13)))).isZero();
+        assertThat(refused(fixture, row(6, "later_cached", integer(6), stamp(14)))).isEqualTo(1);
+    }
+
     private static int refused(Fixture fixture, Rows rows) throws IOException {
         return ((FreshOutcome.Stored) fixture.shard.writeFresh(rows)).refused().size();
     }

@@ -126,7 +126,7 @@ record Hint(
                 body);
     }
 
-    private boolean hasRows() {
+    boolean hasRows() {
         return kind == Kind.ROWS || kind == Kind.UNASSIGNED;
     }
 

@@ -4,12 +4,16 @@ import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
+import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +22,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends hints to their node: one call for each shard with rows and epoch of its owners, one for
- * each delete. Rows of one hint alone travel as they were written, and are not unpacked here.
+ * each delete, whatever the number of its shards. Rows of one hint alone travel as they were
+ * written, and are not unpacked here.
  */
 final class HintCalls {
-    /** What one message brings. */
+    /** Hints that have one answer. */
     record Call(List<Hint> hints, CompletableFuture<ReplicaReply> reply) {}
 
     /** Takes what is no hint. */
@@ -32,6 +37,9 @@ final class HintCalls {
     /** What hints must have in common to be sent with one call. */
     private record Target(ShardId shard, long databaseId, long ownerEpoch) {}
 
+    /** The hints of one delete. */
+    private record Targets(Delete delete, List<Hint> hints) {}
+
     private HintCalls() {}
 
     /**
@@ -39,7 +47,7 @@ final class HintCalls {
      */
     static List<Call> send(Peer peer, List<Hint> hints, Unreadable unreadable) throws IOException {
         Map<Target, List<Hint>> rows = new LinkedHashMap<>();
-        List<Call> calls = new ArrayList<>();
+        Map<ByteBuffer, Targets> deletes = new LinkedHashMap<>();
         for (Hint hint : hints) {
             try {
                 switch (hint.kind()) {
@@ -53,15 +61,21 @@ final class HintCalls {
                                         target -> new ArrayList<>())
                                 .add(hint);
                     }
-                    case DELETE ->
-                            calls.add(delete(peer, hint, Optional.of(new ShardId(hint.shard()))));
-                    case KEPT_DELETE -> calls.add(delete(peer, hint, Optional.empty()));
+                    case DELETE, KEPT_DELETE ->
+                            deletes.computeIfAbsent(
+                                            ByteBuffer.wrap(hint.body()),
+                                            body -> new Targets(hint.delete(), new ArrayList<>()))
+                                    .hints()
+                                    .add(hint);
+
                     case UNASSIGNED -> throw new MalformedException("rows without a shard");
                 }
             } catch (MalformedException e) {
                 unreadable.found(hint, e.getMessage());
             }
         }
+        List<Call> calls = new ArrayList<>();
+        deletes.values().forEach(targets -> calls.addAll(send(peer, targets)));
         rows.forEach(
                 (to, together) ->
                         calls.add(
@@ -90,15 +104,23 @@ final class HintCalls {
         return RowsCodec.encode(all.build());
     }
 
-    private static Call delete(Peer peer, Hint hint, Optional<ShardId> shard) {
-        ShardDelete delete =
-                new ShardDelete(
-                        shard,
-                        hint.databaseId(),
-                        hint.delete(),
-                        false,
-                        hint.shardsBelow(),
-                        hint.ownerEpoch());
-        return new Call(List.of(hint), peer.delete(delete));
+    private static List<Call> send(Peer peer, Targets targets) {
+        List<Hint> hints = targets.hints();
+        Iterator<CompletableFuture<ReplicaReply>> replies =
+                peer.delete(Each.map(hints, hint -> target(hint, targets.delete()))).iterator();
+        return Each.map(hints, hint -> new Call(List.of(hint), replies.next()));
+    }
+
+    private static ShardDelete target(Hint hint, Delete delete) {
+        return new ShardDelete(
+                hint.kind() == Hint.Kind.DELETE
+                        ? Optional.of(new ShardId(hint.shard()))
+                        : Optional.empty(),
+                hint.databaseId(),
+                delete,
+                false,
+                false,
+                hint.shardsBelow(),
+                hint.ownerEpoch());
     }
 }

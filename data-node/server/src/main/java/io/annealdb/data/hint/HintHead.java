@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What is known of the hints in a queue's oldest segment while they are delivered: where each ends,
@@ -18,6 +20,12 @@ import java.util.List;
 final class HintHead {
     /** What the hints of a batch take together when they are unpacked; one may take more. */
     private static final long BATCH_HEAP_BYTES_MAX = 1 << 20;
+
+    /**
+     * Calls that a batch needs, one for each shard with rows and one for each delete. They run at
+     * once, each in a thread of the receiver, and all have to end within the write timeout.
+     */
+    private static final int BATCH_CALLS_MAX = 32;
 
     private final Directory directory;
     private final String path;
@@ -89,12 +97,22 @@ final class HintHead {
         List<Hint> hints = new ArrayList<>();
         List<Hint> expired = new ArrayList<>();
         long heapBytes = 0;
+        Set<Long> shards = new HashSet<>();
+        Set<Long> deletes = new HashSet<>();
         for (Hint next : read(confirmed, batchBytes)) {
             boolean tooOld = next.atMillis() < expiredBefore && !next.acknowledged();
             heapBytes += tooOld ? 0 : next.heapBytes();
             boolean first = hints.isEmpty() && expired.isEmpty();
             boolean unlike = tooOld ? !hints.isEmpty() : !expired.isEmpty();
-            if (unlike || !first && heapBytes > BATCH_HEAP_BYTES_MAX) {
+            if (next.hasRows()) {
+                shards.add(next.shard());
+            } else {
+                deletes.add(next.hlc());
+            }
+            boolean full =
+                    heapBytes > BATCH_HEAP_BYTES_MAX
+                            || !tooOld && shards.size() + deletes.size() > BATCH_CALLS_MAX;
+            if (unlike || !first && full) {
                 break;
             }
             (tooOld ? expired : hints).add(next);

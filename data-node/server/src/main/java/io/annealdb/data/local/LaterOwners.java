@@ -83,7 +83,7 @@ final class LaterOwners {
         boolean hinted = true;
         for (NodeId owner : unknownTo(sent.ownerEpoch(), shard)) {
             long epoch = shard.get().ownerEpoch();
-            ShardDelete taken = ShardDelete.of(id, sent.databaseId(), sent.delete(), false, epoch);
+            ShardDelete taken = ShardDelete.late(id, sent.databaseId(), sent.delete(), epoch);
             hinted &= missed.keep(owner, taken) == Kept.HINT;
         }
         return hinted || sent.fresh() ? stored : new ReplicaReply.NotOwner();

@@ -181,7 +181,7 @@ public final class LocalWrites implements ReplicaStore {
             ReplicaReply reply;
             if (sent.fresh()) {
                 clock.hear(delete.stamp().hlc());
-                reply = reply(shard.deleteFresh(delete));
+                reply = reply(fresh(shard, sent));
             } else {
                 reply = reply(sent.shard().get(), into(shard, copy -> copy.storeLate(delete)));
             }
@@ -191,6 +191,18 @@ public final class LocalWrites implements ReplicaStore {
         } catch (IOException e) {
             throw new RefusedException("cannot store the delete: " + e);
         }
+    }
+
+    /**
+     * Only a fence, or what has settled, shadows a retry: else it would never overtake the agents.
+     */
+    private static FreshOutcome fresh(Shard shard, ShardDelete sent) throws IOException {
+        FreshOutcome outcome = shard.deleteFresh(sent.delete());
+        return outcome instanceof FreshOutcome.Shadowed
+                        && sent.retry()
+                        && shard.storeLate(sent.delete()) instanceof LateOutcome.Stored
+                ? new FreshOutcome.Stored(List.of())
+                : outcome;
     }
 
     /** A shard that was dropped while a ring closed it was not notified of the ring's end. */
@@ -257,7 +269,7 @@ public final class LocalWrites implements ReplicaStore {
             }
             if (!sent.fresh()) {
                 reply(shard.spec().id(), shard.storeLate(delete));
-            } else if (shard.deleteFresh(delete) instanceof FreshOutcome.Shadowed by
+            } else if (fresh(shard, sent) instanceof FreshOutcome.Shadowed by
                     && Long.compareUnsigned(by.hlc(), above) > 0) {
                 above = by.hlc();
             }

@@ -128,6 +128,17 @@ public interface Peer extends ShardReads {
     /** As {@link #write}. */
     CompletableFuture<ReplicaReply> delete(ShardDelete delete);
 
+    /**
+     * Has the peer store one delete in several shards, in order; over a network in one exchange.
+     * Once the peer has not answered for the write timeout, all that are left fail.
+     *
+     * @param targets at least one, all of the same delete
+     * @return the answer to each
+     */
+    default List<CompletableFuture<ReplicaReply>> delete(List<ShardDelete> targets) {
+        return DeletesInTurn.send(this, targets);
+    }
+
     /** What waits over there for this node; also the cheapest sign of life. */
     HintsWaiting hintsForMe();
 

@@ -5,23 +5,31 @@ import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
- * One delete on its way to all its targets. Each attempt waits for every answer, which the peers'
- * time-out bounds; if an owner is shadowed, the next attempt has a higher stamp. What some target
- * stored of a superseded attempt, or may have stored, goes to the others too, so that owners end
- * with the same records. For one attempt after the other; not shared.
+ * One delete on its way to all its targets, in one call a node and attempt. Each attempt waits for
+ * every answer, which the peers' time-out bounds. Where an owner is shadowed, the owners of that
+ * shard get the next attempt, under a higher stamp. What some target stored of a superseded
+ * attempt, or may have stored, goes to the others too, so that owners end with the same records.
+ * For one attempt after the other; not shared.
  */
 final class DeleteFanOut {
     private static final int ATTEMPTS_MAX = 8;
@@ -35,7 +43,10 @@ final class DeleteFanOut {
     private final long shardsBelow;
     private int attempts;
     private final HeldStamps stamps; // all under way until the very end
-    private final Map<Delete, List<Answer>> superseded = new LinkedHashMap<>();
+    private final Set<DeleteTarget> answered =
+            new HashSet<>(); // later stamps are above what they held
+    private final List<Answer> finished = new ArrayList<>();
+    private final Map<Delete, List<DeleteTarget>> toSpread = new LinkedHashMap<>();
     private final List<CompletableFuture<Void>> spreading = new ArrayList<>();
 
     /**
@@ -59,7 +70,11 @@ final class DeleteFanOut {
         this.shardsBelow = shardsBelow;
     }
 
-    private record Answer(DeleteTarget target, ReplicaReply reply, String trouble) {
+    private record Answer(DeleteTarget target, Delete delete, ReplicaReply reply, String trouble) {
+        boolean shadowed() {
+            return reply instanceof ReplicaReply.Shadowed;
+        }
+
         boolean stored() {
             return reply instanceof ReplicaReply.Stored;
         }
@@ -69,8 +84,7 @@ final class DeleteFanOut {
          * come does so even if a newer shard is shadowed, and other newer shards may have it.
          */
         boolean perhapsStored() {
-            boolean kept = target.shard().isEmpty() && reply instanceof ReplicaReply.Shadowed;
-            return stored() || reply == null || kept;
+            return stored() || reply == null || target.shard().isEmpty() && shadowed();
         }
 
         /** Whether nobody needs to have it there any more. */
@@ -83,7 +97,7 @@ final class DeleteFanOut {
     CompletableFuture<DeleteOutcome> start() {
         CompletableFuture<DeleteOutcome> outcome;
         try {
-            outcome = attempt();
+            outcome = attempt(targets);
         } catch (RuntimeException | Error e) {
             outcome = CompletableFuture.failedFuture(e);
         }
@@ -99,30 +113,49 @@ final class DeleteFanOut {
                                         + "; it may still happen. Repeat it."));
     }
 
-    private CompletableFuture<DeleteOutcome> attempt() {
+    private CompletableFuture<DeleteOutcome> attempt(List<DeleteTarget> some) {
         attempts++;
         Delete delete = new Delete(stamps.begin(), series, minTime, maxTime);
-        List<CompletableFuture<Answer>> answers = new ArrayList<>();
-        for (DeleteTarget target : targets) {
-            answers.add(send(target, delete, true));
-        }
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenCompose(
-                        none ->
-                                decide(
-                                        delete,
-                                        answers.stream().map(CompletableFuture::join).toList()));
+        return send(some, delete, true).thenCompose(answers -> decide(delete, answers));
     }
 
-    private CompletableFuture<Answer> send(DeleteTarget target, Delete delete, boolean fresh) {
-        return means.link()
-                .send(target.node(), message(target, delete, fresh))
-                .handle(
-                        (reply, failure) ->
-                                new Answer(
-                                        target,
-                                        reply,
-                                        failure == null ? "" : PeerException.wordsOf(failure)));
+    /** To this node last: the others work while it waits for its own disk. */
+    private CompletableFuture<List<Answer>> send(
+            List<DeleteTarget> some, Delete delete, boolean fresh) {
+        Map<NodeId, List<DeleteTarget>> byNode =
+                new TreeMap<>(
+                        Comparator.comparing(means.link()::isSelf)
+                                .thenComparing(Comparator.naturalOrder()));
+        some.forEach(
+                target ->
+                        byNode.computeIfAbsent(target.node(), node -> new ArrayList<>())
+                                .add(target));
+        List<CompletableFuture<Answer>> answers = new ArrayList<>();
+        byNode.forEach(
+                (node, there) -> {
+                    Iterator<CompletableFuture<ReplicaReply>> replies =
+                            means.link()
+                                    .send(
+                                            node,
+                                            Each.map(
+                                                    there,
+                                                    target -> message(target, delete, fresh)))
+                                    .iterator();
+                    there.forEach(target -> answers.add(answer(target, delete, replies.next())));
+                });
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenApply(none -> Each.map(answers, CompletableFuture::join));
+    }
+
+    private static CompletableFuture<Answer> answer(
+            DeleteTarget target, Delete delete, CompletableFuture<ReplicaReply> reply) {
+        return reply.handle(
+                (given, failure) ->
+                        new Answer(
+                                target,
+                                delete,
+                                given,
+                                failure == null ? "" : PeerException.wordsOf(failure)));
     }
 
     private ShardDelete message(DeleteTarget target, Delete delete, boolean fresh) {
@@ -131,45 +164,69 @@ final class DeleteFanOut {
                 databaseId,
                 delete,
                 fresh,
+                fresh && answered.contains(target),
                 target.shard().isPresent() ? 0 : shardsBelow,
                 target.ownerEpoch());
     }
 
     private CompletableFuture<DeleteOutcome> decide(Delete delete, List<Answer> answers) {
-        boolean shadowed = false;
-        for (Answer answer : answers) {
-            if (answer.reply() instanceof ReplicaReply.Shadowed by) {
-                shadowed = true;
-                means.stamper().pass(by.clock());
-            } else if (answer.reply() instanceof ReplicaReply.ClockAhead) {
-                means.stamper().refused();
-            }
+        answers.forEach(this::noteClock);
+        Predicate<Answer> isSuperseded = superseded(answers);
+        List<Answer> superseded = Each.filter(answers, isSuperseded);
+        finished.addAll(Each.filter(answers, isSuperseded.negate()));
+        if (superseded.isEmpty()) {
+            return CompletableFuture.completedFuture(conclude());
         }
-        if (!shadowed) {
-            return CompletableFuture.completedFuture(conclude(delete, answers));
+        if (answers.stream().anyMatch(Answer::perhapsStored)) {
+            toSpread.put(
+                    delete,
+                    Each.map(Each.filter(superseded, answer -> !answer.stored()), Answer::target));
         }
-        superseded.put(delete, answers);
-        if (attempts == ATTEMPTS_MAX) {
-            spread();
-            return CompletableFuture.completedFuture(
-                    new DeleteOutcome.Failed(
-                            "delete failed: owners stored newer points each time it was sent."
-                                    + " Send it again."));
+        if (attempts < ATTEMPTS_MAX) {
+            return attempt(Each.map(superseded, Answer::target));
         }
-        return attempt();
+        conclude(); // for its hints
+        return CompletableFuture.completedFuture(
+                new DeleteOutcome.Failed(
+                        "delete failed: owners stored newer points each time it was sent."
+                                + " Send it again."));
     }
 
-    private DeleteOutcome conclude(Delete delete, List<Answer> answers) {
+    private void noteClock(Answer answer) {
+        if (answer.reply() instanceof ReplicaReply.Shadowed by) {
+            means.stamper().pass(by.clock());
+        } else if (answer.reply() instanceof ReplicaReply.ClockAhead) {
+            means.stamper().refused();
+        }
+        if (answer.stored() || answer.shadowed()) {
+            answered.add(answer.target());
+        }
+    }
+
+    /**
+     * Those of the shards with a shadowed owner; all, if a node is shadowed for shards to come: any
+     * shard that it meets late begins with the next record that it keeps.
+     */
+    private static Predicate<Answer> superseded(List<Answer> answers) {
+        Set<Optional<ShardId>> shards = new HashSet<>();
+        Each.filter(answers, Answer::shadowed)
+                .forEach(answer -> shards.add(answer.target().shard()));
+        return answer ->
+                shards.contains(Optional.empty()) || shards.contains(answer.target().shard());
+    }
+
+    private DeleteOutcome conclude() {
+
         Set<ShardId> shards = new HashSet<>();
         Set<ShardId> reached = new HashSet<>();
         Set<String> troubles = new LinkedHashSet<>(); // a node is away for all of its shards alike
-        for (Answer answer : answers) {
+        for (Answer answer : finished) {
             answer.target().shard().ifPresent(shards::add);
             if (answer.stored() || answer.gone()) {
                 if (answer.target().counts() || answer.gone()) {
                     answer.target().shard().ifPresent(reached::add);
                 }
-            } else if (!kept(answer.target(), delete)) {
+            } else if (!kept(answer.target(), answer.delete())) {
                 troubles.add(answer.trouble());
             }
         }
@@ -204,25 +261,16 @@ final class DeleteFanOut {
      * rest: a node that keeps one for shards to come begins with it any shard that it meets late.
      */
     private void spread() {
-        superseded.forEach(
-                (delete, answers) -> {
-                    if (answers.stream().anyMatch(Answer::perhapsStored)) {
-                        answers.stream()
-                                .filter(answer -> !answer.stored())
-                                .forEach(answer -> spreadTo(answer.target(), delete));
-                    }
-                });
-        superseded.clear();
+        toSpread.forEach(
+                (delete, rest) ->
+                        spreading.add(send(rest, delete, false).thenAccept(this::keepMissed)));
     }
 
-    private void spreadTo(DeleteTarget target, Delete delete) {
-        spreading.add(
-                send(target, delete, false)
-                        .thenAccept(
-                                again -> {
-                                    if (!again.stored() && !again.gone()) {
-                                        kept(target, delete);
-                                    }
-                                }));
+    private void keepMissed(List<Answer> answers) {
+        for (Answer answer : answers) {
+            if (!answer.stored() && !answer.gone()) {
+                kept(answer.target(), answer.delete());
+            }
+        }
     }
 }

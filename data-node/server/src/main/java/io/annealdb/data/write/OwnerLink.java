@@ -1,5 +1,6 @@
 package io.annealdb.data.write;
 
+import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerException.Kind;
 import io.annealdb.data.peer.PeerHealth;
@@ -9,7 +10,11 @@ import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ReplicaStore;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -117,10 +122,31 @@ public final class OwnerLink {
                                                 : failed(owner, Kind.NOT_SENT, "is away"));
     }
 
-    CompletableFuture<ReplicaReply> send(NodeId owner, ShardDelete delete) {
+    /**
+     * As {@link Peer#delete(List)}; it counts as one call. Waits for this node's own disk.
+     *
+     * @param targets at least one, all of the same delete
+     */
+    List<CompletableFuture<ReplicaReply>> send(NodeId owner, List<ShardDelete> targets) {
         return isSelf(owner)
-                ? local(() -> own.delete(delete))
-                : remote(owner, () -> peers.peer(owner).delete(delete));
+                ? Each.map(targets, target -> local(() -> own.delete(target)))
+                : remote(owner, targets);
+    }
+
+    private List<CompletableFuture<ReplicaReply>> remote(NodeId owner, List<ShardDelete> targets) {
+        List<CompletableFuture<ReplicaReply>> replies = new ArrayList<>();
+        CompletableFuture<ReplicaReply> last =
+                remote(
+                        owner,
+                        () -> {
+                            replies.addAll(peers.peer(owner).delete(targets));
+                            return replies.get(replies.size() - 1);
+                        });
+        if (replies.isEmpty()) {
+            return Collections.nCopies(targets.size(), last);
+        }
+        replies.set(replies.size() - 1, last);
+        return replies;
     }
 
     private CompletableFuture<ReplicaReply> local(Supplier<ReplicaReply> call) {

@@ -176,4 +176,42 @@ class HintDeliveryTest {
         assertThat(queue.bytes()).isZero();
         assertThat(sent().stream().mapToInt(Rows::size).sum()).isEqualTo(rows);
     }
+
+    @Test
+    void hintsForManyShardsAreSentAFewShardsAtATime() throws Exception {
+        byte[] body =
+                RowsCodec.encode(
+                        Rows.builder()
+                                .add(
+                                        UP,
+                                        1,
+                                        new Stamp(5000, 1, 1),
+                                        Map.of("v", new FieldValue.IntegerValue(0)))
+                                .build());
+        for (int shard = 1; shard <= 200; shard++) {
+            queue.append(
+                    new Hint(
+                            Hint.Kind.ROWS,
+                            time.millis(),
+                            5000,
+                            false,
+                            shard,
+                            1,
+                            0,
+                            1,
+                            "",
+                            1,
+                            1,
+                            1,
+                            body));
+        }
+        delivery.appended();
+        time.pass(Duration.ofSeconds(2));
+        assertThat(peers.calls()).hasSize(32);
+        peers.storing(3);
+        List.copyOf(peers.calls()).forEach(ScriptedPeers.Call::stored);
+        time.pass(Duration.ofSeconds(2));
+        assertThat(queue.bytes()).isZero();
+        assertThat(peers.calls()).hasSize(200);
+    }
 }

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Deletes for shards to come (rules.md D2), where a shard has come while they were on their way.
@@ -49,6 +51,7 @@ class KeptDeletesTest {
                                 1,
                                 new Delete(new Stamp(clock, 2, 1), ALL, from, to),
                                 fresh,
+                                false,
                                 shardsBelow,
                                 0));
     }
@@ -81,5 +84,18 @@ class KeptDeletesTest {
         delete(above, true, 0, Long.MAX_VALUE, 2);
         delete(above + 1, true, 0, 1000, 1);
         assertThat(shard().deletes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRetryIsNotShadowedByAHigherStamp(boolean known) {
+        Delete delete =
+                new Delete(
+                        new Stamp(shard().highestStamp().hlc() - 1, 2, 1), ALL, 0, Long.MAX_VALUE);
+        Optional<ShardId> shard = known ? Optional.of(new ShardId(1)) : Optional.empty();
+        ShardDelete retry = new ShardDelete(shard, 1, delete, true, true, known ? 0 : 1, 0);
+        assertThat(cluster.node(1).calls().copies().delete(retry))
+                .isEqualTo(ReplicaReply.Stored.ALL);
+        assertThat(shard().deletes()).containsExactly(delete);
     }
 }

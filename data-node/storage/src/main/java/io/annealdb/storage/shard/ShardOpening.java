@@ -218,7 +218,7 @@ public final class ShardOpening {
         }
         foundFiles.sweep(remaining);
         FieldTypes types = new FieldTypes(services.fields());
-        deletes.deletes().forEach(delete -> types.take(delete, false));
+        deletes.deletes().forEach(types::take);
         opened.forEach(types::addAll);
         RowCache cache = new RowCache(opened.isEmpty() ? -1 : services.index().highestNumber());
         ShardLog.Opened log =
@@ -282,7 +282,9 @@ public final class ShardOpening {
 
     private void settleHealth(ShardState shard) throws IOException {
         if (missing && known != ShardHealth.MISSING) {
-            shard.markMissing("its folder " + dataFolder + " or " + logFolder + " " + GONE);
+            String why = "its folder " + dataFolder + " or " + logFolder + " " + GONE;
+            ShardCondition.logLoss(spec, why);
+            shard.markMissing(why);
         } else if (!damage.isEmpty()) {
             shard.condition().damaged(String.join("; ", damage));
         }

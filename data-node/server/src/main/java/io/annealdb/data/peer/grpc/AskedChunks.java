@@ -22,6 +22,12 @@ public final class AskedChunks<Q> implements ClientResponseObserver<Q, ScanChunk
         this.silenceMax = silenceMax;
     }
 
+    /** Does not wait any longer for the first chunk than for the others. */
+    AskedChunks<Q> fromTheStart() {
+        tells = true;
+        return this;
+    }
+
     @Override
     public void beforeStart(ClientCallStreamObserver<Q> begun) {
         call = begun;

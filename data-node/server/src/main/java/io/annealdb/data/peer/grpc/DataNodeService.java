@@ -7,6 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.data.peer.AnsweredPoints;
 import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.data.peer.NodeCalls;
+import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.image.repair.RootsCodec;
 import io.annealdb.points.NodeId;
@@ -20,6 +21,7 @@ import io.annealdb.proto.CopyReply;
 import io.annealdb.proto.CurrentImageReply;
 import io.annealdb.proto.CurrentImageRequest;
 import io.annealdb.proto.DataNodeGrpc;
+import io.annealdb.proto.DeleteInShardsRequest;
 import io.annealdb.proto.DeleteRequest;
 import io.annealdb.proto.ExportLinesRequest;
 import io.annealdb.proto.FilesHereReply;
@@ -80,6 +82,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** A node's {@link NodeCalls} as gRPC serves them. Unary calls run on the server's threads. */
@@ -131,6 +134,22 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
         answer(
                 out,
                 () -> WriteMessages.encode(node.copies().delete(WriteMessages.decode(request))));
+    }
+
+    @Override
+    public void deleteInShards(DeleteInShardsRequest request, StreamObserver<ScanChunk> out) {
+        stream(
+                out,
+                checkpoint ->
+                        EncodedRuns.oneByOne(
+                                Iterators.transform(
+                                        WriteMessages.decode(request).iterator(), this::delete)));
+    }
+
+    private byte[] delete(ShardDelete target) {
+        return WriteMessages.answer(
+                        CompletableFuture.completedFuture(target).thenApply(node.copies()::delete))
+                .toByteArray();
     }
 
     @Override

@@ -57,6 +57,11 @@ final class EncodedRuns implements Iterator<byte[]>, AutoCloseable {
         return new EncodedRuns(runs, release);
     }
 
+    /** Each is sent before the next is made. */
+    static EncodedRuns oneByOne(Iterator<byte[]> runs) {
+        return new EncodedRuns(runs, () -> {}, () -> true);
+    }
+
     static EncodedRuns of(Stream<byte[]> known) {
         return new EncodedRuns(known.iterator(), () -> {});
     }

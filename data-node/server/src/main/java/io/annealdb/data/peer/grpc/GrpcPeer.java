@@ -189,6 +189,11 @@ final class GrpcPeer implements Peer {
         return soon(stub -> stub.delete(WriteMessages.encode(delete)));
     }
 
+    @Override
+    public List<CompletableFuture<ReplicaReply>> delete(List<ShardDelete> targets) {
+        return new RemoteDeletes(this, targets).send(writeTimeout, callbacks);
+    }
+
     private CompletableFuture<ReplicaReply> soon(
             Function<DataNodeGrpc.DataNodeFutureStub, ListenableFuture<WriteReply>> call) {
         CompletableFuture<ReplicaReply> reply = new CompletableFuture<>();

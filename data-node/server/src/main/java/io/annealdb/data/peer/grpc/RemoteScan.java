@@ -7,6 +7,7 @@ import io.annealdb.data.peer.PeerException;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.proto.DataNodeGrpc;
+import io.annealdb.proto.DeleteInShardsRequest;
 import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.ReadShardsRequest;
@@ -78,6 +79,19 @@ final class RemoteScan implements ColumnStream {
                 node,
                 SILENCE_MAX,
                 answer -> DataNodeGrpc.newStub(channel).readShards(request, answer));
+    }
+
+    /**
+     * The same of a delete: each run is a shard's answer, and even the first has to come in time.
+     */
+    static RemoteScan send(
+            NodeId node, Channel channel, Duration silenceMax, DeleteInShardsRequest request) {
+        return RemoteScan.<DeleteInShardsRequest>send(
+                node,
+                silenceMax,
+                answer ->
+                        DataNodeGrpc.newStub(channel)
+                                .deleteInShards(request, answer.fromTheStart()));
     }
 
     private static <Q> RemoteScan start(

@@ -194,22 +194,12 @@ final class ShortWrites implements Closeable {
     private void answered(Waiting write, WriteAnswer answer) {
         ReplicaReply reply;
         try {
-            reply = decode(answer);
+            reply = WriteMessages.decode(node, answer);
         } catch (RuntimeException e) {
             write.fail(Failures.peer(node, e));
             return;
         }
         write.answer.complete(CompletableFuture.completedFuture(reply));
-    }
-
-    private ReplicaReply decode(WriteAnswer answer) {
-        if (answer.getFailure() != 0) {
-            throw Failures.peer(node, answer.getFailure(), answer.getWhy());
-        }
-        if (!answer.hasWritten()) {
-            throw new MalformedException("no answer to a write");
-        }
-        return WriteMessages.decode(answer.getWritten());
     }
 
     /** Calls that are under way end. */

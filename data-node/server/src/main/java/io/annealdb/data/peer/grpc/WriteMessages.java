@@ -2,14 +2,18 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
+import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
+import io.annealdb.proto.DeleteInShardsRequest;
 import io.annealdb.proto.DeleteRequest;
 import io.annealdb.proto.RefusedRowProto;
 import io.annealdb.proto.WriteAnswer;
@@ -48,29 +52,60 @@ final class WriteMessages {
     }
 
     static DeleteRequest encode(ShardDelete delete) {
+        return target(delete).setDelete(encode(delete.delete())).build();
+    }
+
+    /**
+     * @param targets of one delete
+     */
+    static DeleteInShardsRequest encode(List<ShardDelete> targets) {
+        DeleteInShardsRequest.Builder out =
+                DeleteInShardsRequest.newBuilder().setDelete(encode(targets.get(0).delete()));
+        targets.forEach(each -> out.addTargets(target(each)));
+        return out.build();
+    }
+
+    private static ByteString encode(Delete delete) {
+        return UnsafeByteOperations.unsafeWrap(DeleteCodec.encode(delete));
+    }
+
+    private static DeleteRequest.Builder target(ShardDelete delete) {
         DeleteRequest.Builder out =
                 DeleteRequest.newBuilder()
                         .setDatabaseId(delete.databaseId())
                         .setFresh(delete.fresh())
+                        .setRetry(delete.retry())
                         .setKeepForDatabase(delete.shard().isEmpty())
                         .setShardsBelow(delete.shardsBelow())
-                        .setOwnerEpoch(delete.ownerEpoch())
-                        .setDelete(ByteString.copyFrom(DeleteCodec.encode(delete.delete())));
+                        .setOwnerEpoch(delete.ownerEpoch());
         delete.shard().ifPresent(shard -> out.setShardId(shard.value()));
-        return out.build();
+        return out;
     }
 
     static ShardDelete decode(DeleteRequest request) {
-        byte[] delete = request.getDelete().toByteArray();
+        return decode(request, delete(request.getDelete()));
+    }
+
+    static List<ShardDelete> decode(DeleteInShardsRequest request) {
+        Delete delete = delete(request.getDelete());
+        return Each.map(request.getTargetsList(), target -> decode(target, delete));
+    }
+
+    private static Delete delete(ByteString encoded) {
+        return DeleteCodec.decode(encoded.toByteArray(), 0, encoded.size());
+    }
+
+    private static ShardDelete decode(DeleteRequest target, Delete delete) {
         return new ShardDelete(
-                request.getKeepForDatabase()
+                target.getKeepForDatabase()
                         ? Optional.empty()
-                        : Optional.of(new ShardId(request.getShardId())),
-                request.getDatabaseId(),
-                DeleteCodec.decode(delete, 0, delete.length),
-                request.getFresh(),
-                request.getShardsBelow(),
-                request.getOwnerEpoch());
+                        : Optional.of(new ShardId(target.getShardId())),
+                target.getDatabaseId(),
+                delete,
+                target.getFresh(),
+                target.getRetry(),
+                target.getShardsBelow(),
+                target.getOwnerEpoch());
     }
 
     static WriteReply encode(ReplicaReply reply) {
@@ -103,6 +138,19 @@ final class WriteMessages {
                     .setWhy(String.valueOf(why.getDescription()))
                     .build();
         }
+    }
+
+    /**
+     * @throws PeerException if the node has not stored it, and says why
+     */
+    static ReplicaReply decode(NodeId node, WriteAnswer answer) {
+        if (answer.getFailure() != 0) {
+            throw Failures.peer(node, answer.getFailure(), answer.getWhy());
+        }
+        if (!answer.hasWritten()) {
+            throw new MalformedException("no answer to a write");
+        }
+        return decode(answer.getWritten());
     }
 
     private static RefusedRowProto encode(RefusedRow refused) {

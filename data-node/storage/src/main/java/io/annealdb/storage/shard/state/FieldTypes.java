@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -71,16 +72,39 @@ public final class FieldTypes {
     }
 
     /**
-     * @param newest whether the shard holds nothing that was written later
+     * Takes note of a delete. Types that are known already stay: {@link #forget}.
+     *
+     * @return the measurement that it drops, if it is of that kind
      */
-    public void take(Delete delete, boolean newest) {
+    public Optional<String> take(Delete delete) {
         boolean ever = delete.minTime() == Long.MIN_VALUE && delete.maxTime() == Long.MAX_VALUE;
         if (ever && delete.series() instanceof SeriesPredicate.MeasurementIs drop) {
             dropped.merge(drop.name(), delete.stamp(), (a, b) -> a.compareTo(b) > 0 ? a : b);
-            if (newest) {
-                forget(drop.name());
+            return Optional.of(drop.name());
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the measurement has any field. */
+    public boolean has(String measurement) {
+        return measurements.containsKey(measurement);
+    }
+
+    /**
+     * Leaves a measurement that was dropped only the types of what was written after that.
+     *
+     * @param files of the shard; one with anything later counts as a whole, as when the shard opens
+     * @param cached columns of the later values that are in no file yet
+     */
+    public void forget(String measurement, List<ShardFile> files, Collection<Shape.Column> cached) {
+        forget(measurement);
+        for (ShardFile file : files) {
+            if (!isDropped(measurement, file.file().summary().maxStamp())) {
+                Collection<Shape.Column> columns = file.file().measurements().get(measurement);
+                add(measurement, columns == null ? List.of() : columns);
             }
         }
+        add(measurement, cached);
     }
 
     private void forget(String measurement) {

@@ -49,6 +49,11 @@ public record Snapshot(
         return ofFiles(files, kept);
     }
 
+    /** The same without its files; not to be closed. */
+    public Snapshot withoutFiles() {
+        return new Snapshot(List.of(), active, activeMark, flushing, flushingMark, kept);
+    }
+
     public List<Delete> deletes() {
         return kept.all();
     }

@@ -1,7 +1,9 @@
 package io.annealdb.storage.shard.write;
 
+import com.google.common.primitives.UnsignedLongs;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
@@ -10,6 +12,7 @@ import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.log.ShardLog;
+import io.annealdb.storage.shard.read.CachedColumns;
 import io.annealdb.storage.shard.read.ShadowCheck;
 import io.annealdb.storage.shard.state.FieldTypes;
 import io.annealdb.storage.shard.state.SettlingState;
@@ -214,11 +217,10 @@ public final class ShardWrites {
     public FreshOutcome fresh(Delete delete) throws IOException {
         shard.lock().lock();
         try {
-            if (settling().bars(delete.stamp())) {
-                return new FreshOutcome.Shadowed(settling().floor());
-            }
-            if (delete.stamp().compareTo(shard.highestStamp()) <= 0) {
-                return new FreshOutcome.Shadowed(shard.highestStamp().hlc());
+            Stamp highest = shard.highestStamp();
+            if (settling().bars(delete.stamp()) || delete.stamp().compareTo(highest) <= 0) {
+                return new FreshOutcome.Shadowed(
+                        UnsignedLongs.max(settling().floor(), highest.hlc()));
             }
             take(delete);
         } finally {
@@ -257,8 +259,17 @@ public final class ShardWrites {
         shard.checkOpen();
         shard.makeFolders();
         shard.deleteLog().add(delete);
-        shard.types().take(delete, delete.stamp().compareTo(shard.highestStamp()) > 0);
+        shard.types()
+                .take(delete)
+                .filter(shard.types()::has)
+                .ifPresent(name -> forgetTypes(name, delete));
         shard.raise(delete.stamp());
+    }
+
+    private void forgetTypes(String measurement, Delete drop) {
+        try (Snapshot now = shard.snapshot()) {
+            shard.types().forget(measurement, now.files(), CachedColumns.after(drop, now));
+        }
     }
 
     /** Tells rows that have settled, each in its cell, from those that have not. */

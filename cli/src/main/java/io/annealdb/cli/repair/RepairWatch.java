@@ -17,6 +17,11 @@ import java.time.InstantSource;
 public final class RepairWatch {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
+    /**
+     * Longer by this for each shard: a look brings all hops of the job, and costs meta that much.
+     */
+    private static final Duration PAUSE_PER_SHARD = Duration.ofMillis(1);
+
     /** How long meta may be silent: longer than any change of leader takes. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
 
@@ -57,6 +62,7 @@ public final class RepairWatch {
 
     private RepairReport follow(long id) {
         Instant heard = clock.instant();
+        int shards = 0;
         while (true) {
             try {
                 RepairJob job =
@@ -66,6 +72,7 @@ public final class RepairWatch {
                                                 new IllegalStateException(
                                                         JobName.of(id) + " is forgotten"));
                 heard = clock.instant();
+                shards = job.shards().size();
                 RepairReport report = RepairReport.of(job, image, heard);
                 bars.draw(report);
                 if (job.state().ended()) {
@@ -77,13 +84,13 @@ public final class RepairWatch {
                     throw silent;
                 }
             }
-            pause(id);
+            pause(id, BETWEEN_LOOKS.plus(PAUSE_PER_SHARD.multipliedBy(shards)));
         }
     }
 
-    private static void pause(long id) {
+    private static void pause(long id, Duration length) {
         try {
-            Thread.sleep(BETWEEN_LOOKS.toMillis());
+            Thread.sleep(length.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CommandFailure.failed(JobName.of(id) + " goes on, but nobody watches any more.");

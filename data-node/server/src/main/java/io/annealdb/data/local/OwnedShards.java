@@ -58,6 +58,11 @@ public final class OwnedShards {
     /** Whether {@link #intoDropped} has opened any. Guarded by this. */
     private boolean reopened;
 
+    /**
+     * Whether a shard was opened since all were looked at, or one was left that meta has dropped.
+     */
+    private volatile boolean dropsUnchecked;
+
     public OwnedShards(Engine engine, NodeId self) {
         this.engine = engine;
         this.self = self;
@@ -79,10 +84,14 @@ public final class OwnedShards {
     }
 
     private Shard open(ClusterImage image, ShardPlace place, ShardSpec spec) throws IOException {
-        if (isFilledAt(self, image, spec.id())) {
-            return engine.openToFill(spec);
+        try {
+            if (isFilledAt(self, image, spec.id())) {
+                return engine.openToFill(spec);
+            }
+            return isLost(image, place) ? engine.openAsMissing(spec) : engine.openOrCreate(spec);
+        } finally {
+            dropsUnchecked = true;
         }
-        return isLost(image, place) ? engine.openAsMissing(spec) : engine.openOrCreate(spec);
     }
 
     private static ShardSpec spec(ShardPlace place) {
@@ -234,14 +243,32 @@ public final class OwnedShards {
                         .map(DatabaseInfo::id)
                         .toList()
                         .equals(image.databases().stream().map(DatabaseInfo::id).toList());
-        if (before.version() == 0
-                || !sameDatabases
-                || unowned.heldHere().size() != image.copiesOn(self)) {
+        if (before.version() == 0 || !sameDatabases || mayHoldDropped(before, image)) {
             drop(image);
         } else {
             unowned.removeSetAside(image);
         }
         followed = opened ? image : ClusterImage.EMPTY;
+    }
+
+    /**
+     * Orphans wait for their turn too, so the count differs for as long as shards move away. That
+     * alone is no reason to look at all shards for each image.
+     */
+    private boolean mayHoldDropped(ClusterImage before, ClusterImage image) {
+        return (dropsUnchecked || hasLostShards(before, image))
+                && unowned.heldHere().size() != image.copiesOn(self);
+    }
+
+    private static boolean hasLostShards(ClusterImage before, ClusterImage image) {
+        List<ShardId> changed = new ArrayList<>();
+        GroupChanges.between(
+                before,
+                image,
+                (database, policy, gone, come) ->
+                        gone.ifPresent(
+                                group -> group.shards().forEach(shard -> changed.add(shard.id()))));
+        return changed.stream().anyMatch(id -> image.shard(id).isEmpty());
     }
 
     /** Makes what is new in one step on disk, however many shards a write has called for. */
@@ -310,7 +337,11 @@ public final class OwnedShards {
     }
 
     private void drop(ClusterImage image) {
+        dropsUnchecked = false;
         dropping = unowned.drop(image) ? Optional.of(image) : Optional.empty();
+        if (dropping.isPresent() || unowned.holdsDropped(image)) {
+            dropsUnchecked = true;
+        }
     }
 
     /** As {@link UnownedShards#holdsOrphans}. */

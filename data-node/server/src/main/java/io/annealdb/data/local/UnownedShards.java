@@ -70,6 +70,11 @@ final class UnownedShards {
         return false;
     }
 
+    /** Whether this node holds a shard that meta has dropped. */
+    boolean holdsDropped(ClusterImage image) {
+        return heldHere().stream().anyMatch(spec -> image.hasDropped(spec.id()));
+    }
+
     /** False if the disk refuses: the next image is a reason to try again. */
     private boolean drop(ShardId id, boolean keep) {
         try {
@@ -157,6 +162,9 @@ final class UnownedShards {
             if (isOrphan(confirmed, spec.id())) {
                 try {
                     engine.setAside(spec.id());
+                    if (isCertifiedWithoutIt(confirmed, spec.id())) {
+                        continue; // it has moved
+                    }
                     LOG.warn(
                             "Shard {} is an orphan: this node holds it, but meta names others as"
                                     + " its owners. It is set aside in orphans/, is not read any more,"

@@ -12,6 +12,7 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.Fence;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardHealth;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -135,6 +136,9 @@ public final class Adoption {
                 missed.remove(certificate.shard());
             } else {
                 missed.put(certificate.shard(), certificate);
+                if (shard.health() == ShardHealth.MISSING) {
+                    return true; // it is logged as lost, or is being filled
+                }
                 LOG.warn(
                         "Shard {} here is behind the certificate of repair {}: it missed the end of"
                                 + " that ring, or this disk is an old one. The next repair resets"

@@ -174,7 +174,7 @@ public final class ImageCache implements ClusterView, Closeable {
     }
 
     private static String olderThan(ClusterImage known, ClusterImage answered) {
-        return "The meta service is older than what this node knows: it has version %d of the cluster's metadata, this node version %d of a later history. This node goes on with what it has; to change anything, run: anneal meta recover"
+        return "The meta service is older than what this node knows: it has version %d of the cluster's metadata, this node version %d of a later history. This node goes on with what it has; nothing can be changed until meta is recovered: anneal meta recover"
                 .formatted(answered.version(), known.version());
     }
 

@@ -105,7 +105,7 @@ public final class Witnesses {
     }
 
     private static String past(ClusterImage image, NodeId node, HistoryPoint point) {
-        return "The meta service is older than what data nodes know: it has version %d of the cluster's metadata, %s knows %s of a later history. An old copy of a meta folder was put back, or lost entries. It changes nothing until you run: anneal meta recover"
+        return "The meta service is older than what data nodes know: it has version %d of the cluster's metadata, %s knows %s of a later history. An old copy of a meta folder was put back, or lost entries. It changes nothing until it is recovered: anneal meta recover"
                 .formatted(
                         image.version(),
                         image.dataNode(node).map(DataNodeInfo::name).orElse("data node " + node),

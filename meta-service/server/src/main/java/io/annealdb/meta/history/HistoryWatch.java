@@ -28,7 +28,7 @@ public final class HistoryWatch implements CommandGate {
 
     private record Stranger(NodeId node, String clusterId, long atMillis) {
         String describe(ClusterImage image) {
-            return "Data node %s of cluster %s calls, and is refused: these meta nodes are of cluster %s. If their folders were lost, run: anneal meta recover --data HOST:8088, with the address of that node. Else look at its [meta] servers."
+            return "Data node %s of cluster %s calls, and is refused: these meta nodes are of cluster %s. Look at its [meta] servers. If they are right, the folders of the meta nodes were lost, and can be recovered from the address of that node: anneal meta recover --data HOST:8088"
                     .formatted(node, clusterId, image.clusterId());
         }
     }

@@ -16,6 +16,7 @@ import io.annealdb.storage.Engine;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -143,7 +144,7 @@ final class OwnNews {
                 roots.put(id, root);
                 out.addShardIds(id.value() - before).addRoots(root);
                 before = id.value();
-            } catch (IOException | DamagedException e) {
+            } catch (IOException | UncheckedIOException | DamagedException e) {
                 LOG.debug("the root of shard {} is not told", shard.spec().id(), e);
             }
         }

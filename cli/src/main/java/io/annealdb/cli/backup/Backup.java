@@ -1,5 +1,6 @@
 package io.annealdb.cli.backup;
 
+import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.terminal.ProgressLines;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Copies what is not in a store yet, from one whole owner of each shard. Files come first and the
@@ -23,6 +25,7 @@ import java.util.Optional;
  * there.
  */
 public final class Backup {
+    private final Map<ByteString, byte[]> deletes = new ConcurrentHashMap<>();
     private final ClusterImage image;
     private final DataNodes data;
     private final BackupStore store;
@@ -111,6 +114,6 @@ public final class Backup {
                                                                 || last.get().owner()
                                                                         != node.value()))
                         .toList();
-        return new ShardCopy(place, last, owners);
+        return new ShardCopy(place, last, owners, deletes);
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.proto.ImageProto;
@@ -32,7 +34,7 @@ public record BackupManifest(
         List<StoredShard> shards,
         List<String> missing,
         String part) {
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
 
     private static final String FOLDER = "backups";
     private static final String SUFFIX = ".json";
@@ -60,7 +62,9 @@ public record BackupManifest(
             long start,
             long end,
             List<StoredFile> files,
-            List<byte[]> deletes,
+            @JsonSerialize(contentUsing = RepeatedDeletes.Writer.class)
+                    @JsonDeserialize(contentUsing = RepeatedDeletes.Reader.class)
+                    List<byte[]> deletes,
             int owner,
             byte[] root) {
         public StoredShard {

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One shard on its way into a backup: whom to ask for it, and what has come. */
@@ -19,14 +20,21 @@ final class ShardCopy {
     private final ShardPlace place;
     private final Optional<StoredShard> earlier;
     private final Deque<NodeId> owners;
+    private final Map<ByteString, byte[]> deletes;
     private Optional<StoredShard> told = Optional.empty();
     private String why = "it has no owner";
 
     /**
      * @param earlier of an earlier backup whose files are all in the store
      * @param owners in the order in which they are asked
+     * @param deletes of all shards of the backup, for any thread: most have the same
      */
-    ShardCopy(ShardPlace place, Optional<StoredShard> earlier, Collection<NodeId> owners) {
+    ShardCopy(
+            ShardPlace place,
+            Optional<StoredShard> earlier,
+            Collection<NodeId> owners,
+            Map<ByteString, byte[]> deletes) {
+        this.deletes = deletes;
         this.place = place;
         this.earlier = earlier;
         this.owners = new ArrayDeque<>(owners);
@@ -76,7 +84,10 @@ final class ShardCopy {
                         stored(
                                 head.getFilesList().stream().map(BlockFiles::of).toList(),
                                 head.getDeletesList().stream()
-                                        .map(ByteString::toByteArray)
+                                        .map(
+                                                delete ->
+                                                        deletes.computeIfAbsent(
+                                                                delete, ByteString::toByteArray))
                                         .toList(),
                                 owners.element().value(),
                                 head.getRoot().toByteArray()));

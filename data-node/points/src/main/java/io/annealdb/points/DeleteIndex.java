@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds the deletes of a series without trying each: whoever cleans up drops thousands of hosts one
@@ -39,17 +40,16 @@ public final class DeleteIndex {
      * Of each delete; equal ones in a row are one object, as those of a DELETE that is repeated
      * each hour.
      */
-    private final SeriesPredicate[] predicates;
+    private final List<Predicate<SeriesKey>> matchers = new ArrayList<>();
 
     public DeleteIndex(List<Delete> deletes) {
         this.deletes = List.copyOf(deletes);
         this.minTime = deletes.stream().mapToLong(Delete::minTime).min().orElse(Long.MAX_VALUE);
         this.maxTime = deletes.stream().mapToLong(Delete::maxTime).max().orElse(Long.MIN_VALUE);
-        this.predicates = new SeriesPredicate[deletes.size()];
         for (int position = 0; position < deletes.size(); position++) {
             SeriesPredicate series = deletes.get(position).series();
-            boolean repeated = position > 0 && series.equals(predicates[position - 1]);
-            predicates[position] = repeated ? predicates[position - 1] : series;
+            boolean repeated = position > 0 && series.equals(deletes.get(position - 1).series());
+            matchers.add(repeated ? matchers.get(position - 1) : SeriesMatcher.of(series));
             Optional<List<Name>> names = names(series);
             if (names.isEmpty()) {
                 unnamed.add(position);
@@ -142,15 +142,15 @@ public final class DeleteIndex {
      */
     private void find(
             List<Integer> positions, SeriesKey series, long from, long to, List<Integer> found) {
-        SeriesPredicate tried = null;
+        Predicate<SeriesKey> tried = null;
         boolean matches = false;
         for (int i = 0; positions != null && i < positions.size(); i++) {
             int position = positions.get(i);
             Delete delete = deletes.get(position);
             if (delete.minTime() <= to && from <= delete.maxTime()) {
-                if (predicates[position] != tried) {
-                    tried = predicates[position];
-                    matches = tried.matches(series);
+                if (matchers.get(position) != tried) {
+                    tried = matchers.get(position);
+                    matches = tried.test(series);
                 }
                 if (matches) {
                     found.add(positions.get(i));

@@ -55,6 +55,8 @@ public record GridGeometry(TimeRange range, HashKey key) {
             int bucket = bucket(new ItemHash(key).series(one.key()));
             return cells.addBucket(bucket, first, last).build();
         }
-        return cells.addWindows(first, last).build();
+        return first == 0 && last == WINDOWS - 1
+                ? CellSet.ALL
+                : cells.addWindows(first, last).build();
     }
 }

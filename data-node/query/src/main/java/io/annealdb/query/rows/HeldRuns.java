@@ -2,6 +2,7 @@ package io.annealdb.query.rows;
 
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesMatcher;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagFinder;
 import java.util.List;

@@ -59,23 +59,21 @@ public final class ShadowCheck {
     }
 
     private boolean hiddenByDelete() {
-        for (Delete delete : snapshot.deletes()) {
-            if (delete.stamp().compareTo(stamp) <= 0) {
-                continue;
-            }
-            boolean[] matches = new boolean[rows.seriesCount()];
-            for (int series = 0; series < matches.length; series++) {
-                matches[series] = delete.series().matches(rows.seriesAt(series));
-            }
-            for (int row = 0; row < rows.size(); row++) {
-                if (matches[rows.seriesIndex(row)]
-                        && delete.minTime() <= rows.time(row)
-                        && rows.time(row) <= delete.maxTime()) {
-                    return true;
-                }
+        if (snapshot.deletes().stream().noneMatch(this::isAbove)) {
+            return false;
+        }
+        for (int row = 0; row < rows.size(); row++) {
+            long time = rows.time(row);
+            SeriesKey series = rows.seriesAt(rows.seriesIndex(row));
+            if (snapshot.deletesFor(series, time, time).stream().anyMatch(this::isAbove)) {
+                return true;
             }
         }
         return false;
+    }
+
+    private boolean isAbove(Delete delete) {
+        return delete.stamp().compareTo(stamp) > 0;
     }
 
     private boolean belowValue() {

@@ -1,0 +1,68 @@
+package io.annealdb.points;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A predicate for many series: its lists of measurements, keys and values of tags are sets. */
+public final class SeriesMatcher {
+    private final Set<String> measurements = new HashSet<>();
+    private final Set<SeriesKey> keys = new HashSet<>();
+    private final Map<String, Set<String>> valuesByTag = new HashMap<>();
+    private final List<Predicate<SeriesKey>> alternatives = new ArrayList<>();
+
+    private SeriesMatcher() {}
+
+    /** As {@link SeriesPredicate#matches}. */
+    public static Predicate<SeriesKey> of(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.Not not) {
+            return of(not.inner()).negate();
+        }
+        if (predicate instanceof SeriesPredicate.All all) {
+            List<Predicate<SeriesKey>> parts = Each.map(all.parts(), SeriesMatcher::of);
+            return series -> !anySays(false, parts, series);
+        }
+        return predicate instanceof SeriesPredicate.Any any
+                ? new SeriesMatcher().ofAny(any)
+                : predicate::matches;
+    }
+
+    private Predicate<SeriesKey> ofAny(SeriesPredicate.Any any) {
+        add(any);
+        valuesByTag.forEach(
+                (tag, values) -> alternatives.add(series -> values.contains(series.tag(tag))));
+        return series ->
+                keys.contains(series)
+                        || !measurements.isEmpty() && measurements.contains(series.measurement())
+                        || anySays(true, alternatives, series);
+    }
+
+    /** In any nesting: a condition comes as a tree of pairs. */
+    private void add(SeriesPredicate alternative) {
+        if (alternative instanceof SeriesPredicate.Any any) {
+            any.parts().forEach(this::add);
+        } else if (alternative instanceof SeriesPredicate.MeasurementIs one) {
+            measurements.add(one.name());
+        } else if (alternative instanceof SeriesPredicate.SeriesIs one) {
+            keys.add(one.key());
+        } else if (alternative instanceof SeriesPredicate.TagIs is) {
+            valuesByTag.computeIfAbsent(is.tag(), tag -> new HashSet<>()).add(is.value());
+        } else {
+            alternatives.add(of(alternative));
+        }
+    }
+
+    private static boolean anySays(
+            boolean answer, List<Predicate<SeriesKey>> parts, SeriesKey series) {
+        for (Predicate<SeriesKey> part : parts) {
+            if (part.test(series) == answer) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

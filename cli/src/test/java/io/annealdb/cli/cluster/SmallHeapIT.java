@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node keeps of its files does not grow with the history that queries have read. */
+/** What a node keeps on the heap does not grow with the history that statements reach. */
 @Tag("long")
 class SmallHeapIT {
     private static final long WEEK_NANOS = Duration.ofDays(7).toNanos();
@@ -35,6 +36,36 @@ class SmallHeapIT {
                         .as(reply.body())
                         .endsWith("," + WEEKS * HOSTS + "," + WEEKS * HOSTS * 7 + "]");
             }
+        }
+    }
+
+    /** Unpacked, the delete takes half a megabyte; it goes to 300 shards. */
+    @Test
+    void thousandsOfHostsAreDroppedFromYearsWhileAnAgentWrites(@TempDir Path dir)
+            throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "128m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.mustWrite(
+                    1,
+                    "d",
+                    "one",
+                    IntStream.range(0, 600)
+                            .mapToObj(
+                                    row -> "cpu,host=h" + row % 2 + " v=1 " + row / 2 * WEEK_NANOS)
+                            .collect(Collectors.joining("\n")));
+            String hosts =
+                    IntStream.rangeClosed(1, 3_000)
+                            .mapToObj(host -> "host = 'h" + host + "'")
+                            .collect(Collectors.joining(" OR "));
+            cluster.mustWrite(1, "d", "one", "agent v=1");
+            CompletableFuture<DevCluster.Reply> drop =
+                    CompletableFuture.supplyAsync(
+                            () -> cluster.query(1, "d", "DROP SERIES WHERE " + hosts));
+            while (!drop.isDone()) {
+                cluster.mustWrite(1, "d", "one", "agent v=1");
+            }
+            assertThat(drop.join().body()).doesNotContain("error");
+            assertThat(cluster.query(1, "d", "SELECT count(v) FROM cpu").body()).contains(",300]");
         }
     }
 

@@ -340,6 +340,7 @@ public final class LocalEngine implements Engine {
     }
 
     private void giveBackHeap() {
+        shards.all().forEach(HeldShard::restIfItHasDeletes); // not those with rows in memory
         for (LocalShard shard : open) {
             try {
                 shard.giveBackHeap();

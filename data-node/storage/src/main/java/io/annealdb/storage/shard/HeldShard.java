@@ -225,6 +225,16 @@ public final class HeldShard implements Shard {
         return open == null;
     }
 
+    /**
+     * As {@link #rest}, if it has deletes: they take heap in each of the shards that they went to.
+     */
+    public void restIfItHasDeletes() {
+        LocalShard shard = open;
+        if (shard != null && shard.hasDeletes()) {
+            rest();
+        }
+    }
+
     /** Numbers of all series that the shard holds something of; it may be opened to say so. */
     public RoaringBitmap seriesIds() throws IOException {
         Optional<RoaringBitmap> known = atRest().flatMap(Rest::series);

@@ -238,6 +238,11 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** Whether it keeps any deletes, settled or not. */
+    boolean hasDeletes() {
+        return state.deleteLog().kept().size() > 0;
+    }
+
     /** Flushes, and lets go of what can be read from its files again. */
     public void giveBackHeap() throws IOException {
         state.files().files().forEach(file -> file.file().forgetSections());
@@ -265,7 +270,7 @@ public final class LocalShard implements Shard {
         Rest rest =
                 new Rest(
                         roots.known(),
-                        state.deleteLog().kept().size() > 0,
+                        hasDeletes(),
                         settling.fence(),
                         settling.settled(),
                         highestStamp(),

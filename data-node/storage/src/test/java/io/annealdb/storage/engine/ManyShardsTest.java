@@ -3,6 +3,7 @@ package io.annealdb.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.codahale.metrics.MetricRegistry;
+import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.EngineOptions;
@@ -305,5 +306,20 @@ class ManyShardsTest {
                     .as("step %d", step)
                     .anyMatch(file -> Arrays.equals(content, fixture.disk.contentOf(file)));
         }
+    }
+
+    @Test
+    void shardsShareADeleteThatTheyHaveInCommon() throws IOException {
+        LocalEngine engine = open();
+        Delete delete = rows.delete(rows.nextStamp());
+        HeldShard one = (HeldShard) engine.openOrCreate(TestEngine.spec(1));
+        HeldShard other = (HeldShard) engine.openOrCreate(TestEngine.spec(2));
+        one.store(delete);
+        other.store(delete);
+        assertThat(other.rest()).isTrue();
+        assertThat(other.deletes())
+                .singleElement()
+                .isEqualTo(delete)
+                .isSameAs(one.deletes().get(0));
     }
 }

@@ -14,7 +14,6 @@ import io.annealdb.storage.log.RecordScan;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ public final class DeleteLog implements Closeable {
     private final String folder;
     private final GridGeometry grid;
     private final ItemHash hash;
-    private final Set<ByteBuffer> known = new HashSet<>();
+    private final Set<SharedDelete> known = new HashSet<>();
     private volatile KeptDeletes deletes = KeptDeletes.NONE;
     private long generation;
 
@@ -89,7 +88,7 @@ public final class DeleteLog implements Closeable {
             Directory directory, String folder, GridGeometry grid, List<Delete> first)
             throws IOException {
         DeleteLog made = new DeleteLog(directory, folder, grid, 0);
-        first.forEach(delete -> made.take(DeleteCodec.encode(delete)));
+        first.forEach(delete -> made.take(SharedDelete.of(DeleteCodec.encode(delete))));
         made.rewrite();
         return made;
     }
@@ -192,7 +191,7 @@ public final class DeleteLog implements Closeable {
                 LogFormat.DELETE_LOG,
                 (kind, payload, position) -> {
                     try {
-                        take(payload);
+                        take(SharedDelete.of(payload));
                     } catch (MalformedException | IllegalArgumentException e) {
                         damage = path + ": " + e.getMessage();
                     }
@@ -203,13 +202,12 @@ public final class DeleteLog implements Closeable {
         return folder + "/" + name(generation);
     }
 
-    private boolean take(byte[] encoded) {
-        Delete delete = DeleteCodec.decode(encoded, 0, encoded.length);
-        if (!known.add(ByteBuffer.wrap(encoded))) {
+    private boolean take(SharedDelete delete) {
+        if (known.contains(delete)) {
             return false;
         }
-        deletes = deletes.with(delete, encoded, grid, hash);
-        return true;
+        deletes = deletes.with(delete, grid, hash);
+        return known.add(delete);
     }
 
     private void rewrite() throws IOException {
@@ -254,16 +252,16 @@ public final class DeleteLog implements Closeable {
 
     /** Keeps a delete, if it is new; under its owner's lock. On disk only after {@link #force}. */
     public boolean add(Delete delete) throws IOException {
-        byte[] encoded = DeleteCodec.encode(delete);
+        SharedDelete shared = SharedDelete.of(DeleteCodec.encode(delete));
         if (!refusal.isEmpty()) {
             throw new IOException(refusal);
         }
         renewIfBroken();
-        if (known.contains(ByteBuffer.wrap(encoded))) {
+        if (known.contains(shared)) {
             return false;
         }
-        log.append(RecordFile.record(DELETE_RECORD, encoded));
-        return take(encoded);
+        log.append(RecordFile.record(DELETE_RECORD, shared.encoded()));
+        return take(shared);
     }
 
     /** After a failed write or force all deletes go into a new file; under its owner's lock. */
@@ -323,7 +321,7 @@ public final class DeleteLog implements Closeable {
     private void become(KeptDeletes next) {
         deletes = next;
         known.clear();
-        next.all().forEach(delete -> known.add(ByteBuffer.wrap(DeleteCodec.encode(delete))));
+        next.kept().forEach(kept -> known.add(kept.shared()));
     }
 
     /**

@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
 import io.annealdb.points.Delete;
-import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
@@ -28,7 +27,7 @@ public final class KeptDeletes {
     private final List<Delete> all;
 
     /** Made when a series is first asked for: a start adds the deletes one by one. */
-    private final Supplier<DeleteIndex> index;
+    private final Supplier<SharedDeleteIndex> index;
 
     private final Map<BlockFile, RoaringBitmap> shown =
             new MapMaker().concurrencyLevel(1).weakKeys().makeMap();
@@ -39,17 +38,23 @@ public final class KeptDeletes {
      * @param cells where it may hide something
      * @param hash its item of the sum T
      */
-    public record Kept(Delete delete, CellSet cells, long hash) {
+    public record Kept(SharedDelete shared, CellSet cells, long hash) {
+        public Delete delete() {
+            return shared.delete();
+        }
+
         public boolean hasSettled(SettledCells settled) {
-            return Long.compareUnsigned(delete.stamp().hlc(), settled.highest()) <= 0
-                    && settled.reach(delete.stamp().hlc(), cells);
+            return Long.compareUnsigned(delete().stamp().hlc(), settled.highest()) <= 0
+                    && settled.reach(delete().stamp().hlc(), cells);
         }
     }
 
     private KeptDeletes(List<Kept> kept) {
         this.kept = List.copyOf(kept);
         this.all = Lists.transform(this.kept, Kept::delete);
-        this.index = Suppliers.memoize(() -> new DeleteIndex(all));
+        this.index =
+                Suppliers.memoize(
+                        () -> SharedDeleteIndex.of(Lists.transform(this.kept, Kept::shared)));
     }
 
     /** The deletes alone. */
@@ -68,7 +73,7 @@ public final class KeptDeletes {
 
     /** Those that may hide something of a series in a stretch of time. */
     public List<Delete> reaching(SeriesKey key, long from, long to) {
-        return index.get().of(key, from, to);
+        return index.get().index().of(key, from, to);
     }
 
     /**
@@ -94,8 +99,13 @@ public final class KeptDeletes {
                         .toList());
     }
 
-    KeptDeletes with(Delete delete, byte[] encoded, GridGeometry grid, ItemHash hash) {
-        return with(List.of(new Kept(delete, grid.cellsOf(delete), hash.delete(encoded))));
+    KeptDeletes with(SharedDelete shared, GridGeometry grid, ItemHash hash) {
+        return with(
+                List.of(
+                        new Kept(
+                                shared,
+                                grid.cellsOf(shared.delete()),
+                                hash.delete(shared.encoded()))));
     }
 
     KeptDeletes with(List<Kept> later) {

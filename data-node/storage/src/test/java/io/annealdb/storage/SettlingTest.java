@@ -41,7 +41,11 @@ class SettlingTest {
         for (long below : new long[] {1, hlc - 1, hlc}) {
             FreshOutcome shadowed = new FreshOutcome.Shadowed(hlc);
             assertThat(fixture.shard.writeFresh(fresh(fixture, below))).isEqualTo(shadowed);
-            assertThat(fixture.shard.deleteFresh(delete(below))).isEqualTo(shadowed);
+            assertThat(fixture.shard.deleteFresh(delete(below)))
+                    .as("its next attempt has to be above all stamps too")
+                    .isEqualTo(
+                            new FreshOutcome.Shadowed(
+                                    Math.max(hlc, fixture.shard.highestStamp().hlc())));
         }
         assertThat(fixture.shard.root()).isEqualTo(before);
     }

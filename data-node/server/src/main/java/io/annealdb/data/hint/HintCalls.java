@@ -67,7 +67,6 @@ final class HintCalls {
                                             body -> new Targets(hint.delete(), new ArrayList<>()))
                                     .hints()
                                     .add(hint);
-
                     case UNASSIGNED -> throw new MalformedException("rows without a shard");
                 }
             } catch (MalformedException e) {

@@ -43,8 +43,10 @@ final class DeleteFanOut {
     private final long shardsBelow;
     private int attempts;
     private final HeldStamps stamps; // all under way until the very end
-    private final Set<DeleteTarget> answered =
-            new HashSet<>(); // later stamps are above what they held
+
+    /** Later stamps are above all that these held when they answered. */
+    private final Set<DeleteTarget> answered = new HashSet<>();
+
     private final List<Answer> finished = new ArrayList<>();
     private final Map<Delete, List<DeleteTarget>> toSpread = new LinkedHashMap<>();
     private final List<CompletableFuture<Void>> spreading = new ArrayList<>();

@@ -42,18 +42,11 @@ class RemoteDeletesTest {
     private final List<ShardDelete> received = new CopyOnWriteArrayList<>();
 
     private static List<Object> outcomes(List<CompletableFuture<ReplicaReply>> replies) {
-        return Each.map(
-                replies,
-                reply ->
-                        reply.<Object>handle(
-                                        (given, failure) ->
-                                                failure == null
-                                                        ? given
-                                                        : ((PeerException)
-                                                                        PeerException.causeOf(
-                                                                                failure))
-                                                                .kind())
-                                .join());
+        return Each.map(replies, reply -> reply.handle(RemoteDeletesTest::outcome).join());
+    }
+
+    private static Object outcome(ReplicaReply reply, Throwable failure) {
+        return failure == null ? reply : ((PeerException) PeerException.causeOf(failure)).kind();
     }
 
     @Test

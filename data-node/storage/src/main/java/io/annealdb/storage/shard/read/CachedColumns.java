@@ -10,8 +10,6 @@ import java.util.Set;
 
 /** The fields and types that a delete leaves to its series in a shard's caches. */
 public final class CachedColumns {
-    private static final SeriesReader.Wanted EVERYTHING =
-            new SeriesReader.Wanted(Long.MIN_VALUE, Long.MAX_VALUE, true, false);
 
     private final Delete delete;
     private final SeriesReader reader;
@@ -41,7 +39,7 @@ public final class CachedColumns {
         if (!delete.series().matches(series.key())) {
             return;
         }
-        reader.startAll(series.key(), series.id(), EVERYTHING);
+        reader.startAll(series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
         while (reader.next()) {
             MergedRows rows = reader.rows();
             for (int lane = 0; lane < rows.lanes().length; lane++) {

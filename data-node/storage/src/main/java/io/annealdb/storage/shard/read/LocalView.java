@@ -57,9 +57,6 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** So few series are looked for one by one, rather than all that the shard holds listed. */
     static final int LISTED_MIN = 256;
 
-    private static final SeriesReader.Wanted EVERYTHING =
-            new SeriesReader.Wanted(Long.MIN_VALUE, Long.MAX_VALUE, true, false);
-
     private final Snapshot snapshot;
     private final GridGeometry geometry;
     private final SeriesIndex index;
@@ -171,7 +168,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (snapshot.deletesFor(series.key(), Long.MIN_VALUE, Long.MAX_VALUE).isEmpty()) {
             return inFile(series) || inCache(series);
         }
-        probe().startAll(series.key(), series.id(), EVERYTHING);
+        probe().startAll(series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
         return probe.next();
     }
 
@@ -328,7 +325,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private boolean anyVisible(String measurement, String field, FieldType type) {
         Shape.Column[] lane = {new Shape.Column(field, type)};
         for (Candidate series : candidates(new SeriesPredicate.MeasurementIs(measurement))) {
-            probe().start(lane, series.key(), series.id(), EVERYTHING);
+            probe().start(lane, series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
             if (probe.next()) {
                 return true;
             }

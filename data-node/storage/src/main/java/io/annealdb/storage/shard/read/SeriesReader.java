@@ -68,6 +68,8 @@ public final class SeriesReader {
 
     /** What to read of a series. */
     public record Wanted(long from, long to, boolean ascending, boolean withStamps) {
+        static final Wanted ALL_VALUES = new Wanted(Long.MIN_VALUE, Long.MAX_VALUE, true, false);
+
         static Wanted of(ShardView.Scan scan) {
             return new Wanted(scan.minTime(), scan.maxTime(), scan.ascending(), false);
         }

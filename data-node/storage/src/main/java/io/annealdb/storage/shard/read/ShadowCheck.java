@@ -62,14 +62,26 @@ public final class ShadowCheck {
         if (snapshot.deletes().stream().noneMatch(this::isAbove)) {
             return false;
         }
+        Delete[][] above = new Delete[rows.seriesCount()][];
         for (int row = 0; row < rows.size(); row++) {
+            int series = rows.seriesIndex(row);
+            if (above[series] == null) {
+                above[series] = deletesAbove(rows.seriesAt(series));
+            }
             long time = rows.time(row);
-            SeriesKey series = rows.seriesAt(rows.seriesIndex(row));
-            if (snapshot.deletesFor(series, time, time).stream().anyMatch(this::isAbove)) {
-                return true;
+            for (Delete delete : above[series]) {
+                if (delete.minTime() <= time && time <= delete.maxTime()) {
+                    return true;
+                }
             }
         }
         return false;
+    }
+
+    private Delete[] deletesAbove(SeriesKey series) {
+        return snapshot.deletesFor(series, rows.minTime(), rows.maxTime()).stream()
+                .filter(this::isAbove)
+                .toArray(Delete[]::new);
     }
 
     private boolean isAbove(Delete delete) {

@@ -234,13 +234,13 @@ public final class DeleteLog implements Closeable {
         RecordFile fresh =
                 RecordFile.create(
                         directory, path, LogFormat.DELETE_LOG, 0, RecordFile.SyncObserver.PLAIN);
-        append(fresh, first.all());
+        append(fresh, first.kept());
         return fresh;
     }
 
-    private static void append(RecordFile to, List<Delete> deletes) throws IOException {
-        for (Delete delete : deletes) {
-            to.append(RecordFile.record(DELETE_RECORD, DeleteCodec.encode(delete)));
+    private static void append(RecordFile to, List<KeptDeletes.Kept> deletes) throws IOException {
+        for (KeptDeletes.Kept delete : deletes) {
+            to.append(RecordFile.record(DELETE_RECORD, delete.shared().encoded()));
         }
         to.force(to.size());
     }
@@ -345,7 +345,7 @@ public final class DeleteLog implements Closeable {
         if (since.isEmpty()) {
             return next;
         }
-        append(next.log(), since.stream().map(KeptDeletes.Kept::delete).toList());
+        append(next.log(), since);
         return new Successor(
                 next.generation(), next.log(), next.deletes().with(since), deletes.size());
     }

@@ -50,6 +50,7 @@ public interface ShardContent extends NameSource {
      *     only the first in order of time, of the values of these tags, and of the series' keys are
      *     needed
      * @param filter leaves out more rows, for a shard that applies it
+     * @param progress present if series that other shards have answered are not needed
      */
     record Scan(
             SeriesPredicate series,
@@ -60,13 +61,38 @@ public interface ShardContent extends NameSource {
             long rowsMax,
             List<FieldRange> ranges,
             Optional<List<String>> ranking,
-            Optional<Filter> filter) {
+            Optional<Filter> filter,
+            Optional<ScanProgress> progress) {
         public Scan {
             fields = List.copyOf(fields);
             ranges = List.copyOf(ranges);
             if (rowsMax < 1) {
                 throw new IllegalArgumentException("a scan of " + rowsMax + " rows a series");
             }
+        }
+
+        /** Of one shard, whatever others have. */
+        public Scan(
+                SeriesPredicate series,
+                List<String> fields,
+                long minTime,
+                long maxTime,
+                boolean ascending,
+                long rowsMax,
+                List<FieldRange> ranges,
+                Optional<List<String>> ranking,
+                Optional<Filter> filter) {
+            this(
+                    series,
+                    fields,
+                    minTime,
+                    maxTime,
+                    ascending,
+                    rowsMax,
+                    ranges,
+                    ranking,
+                    filter,
+                    Optional.empty());
         }
 
         /** Rows of each series. */
@@ -104,6 +130,24 @@ public interface ShardContent extends NameSource {
         public Scan between(long first, long last) {
             return new Scan(
                     series, fields, first, last, ascending, rowsMax, ranges, ranking, filter);
+        }
+
+        /** The same, where the limit counts the rows of a series in all shards together. */
+        public Scan limitedAcrossShards() {
+            if (filteredRowsMax() == Long.MAX_VALUE) {
+                return this;
+            }
+            return new Scan(
+                    series,
+                    fields,
+                    minTime,
+                    maxTime,
+                    ascending,
+                    rowsMax,
+                    ranges,
+                    ranking,
+                    filter,
+                    Optional.of(new ScanProgress(ascending)));
         }
 
         /** {@link #rowsMax} for a shard that applies the filter. */

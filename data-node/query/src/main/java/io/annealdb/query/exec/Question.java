@@ -5,6 +5,7 @@ import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
+import io.annealdb.points.ScanProgress;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -306,8 +307,10 @@ public sealed interface Question<A> {
      * What the rows of some series come to, computed where they lie.
      *
      * @param heldMax heap above which the answer is a {@link TooManyValuesException}
+     * @param progress as that of a scan
      */
-    record Totals(SeriesPredicate series, Aggregation what, long heldMax)
+    record Totals(
+            SeriesPredicate series, Aggregation what, long heldMax, Optional<ScanProgress> progress)
             implements Question<GroupTotals> {
         /** Of totals that keep values and are sent: a group goes in one message. */
         private static final long SENT_BYTES_MAX = 32 << 20;
@@ -319,7 +322,19 @@ public sealed interface Question<A> {
         private static final int VALUE_PARTS_MAX = 4;
 
         public Totals(SeriesPredicate series, Aggregation what) {
-            this(series, what, Long.MAX_VALUE);
+            this(series, what, Long.MAX_VALUE, Optional.empty());
+        }
+
+        /** The same for a caller who merges the totals of all shards that are asked. */
+        public Totals acrossShards() {
+            RowSink.Edge edge = what.edge();
+            return edge == RowSink.Edge.NONE
+                    ? this
+                    : new Totals(
+                            series,
+                            what,
+                            heldMax,
+                            Optional.of(new ScanProgress(edge == RowSink.Edge.FIRST)));
         }
 
         @Override
@@ -357,7 +372,7 @@ public sealed interface Question<A> {
         @Override
         public Totals within(long bytesMax) {
             return what.keepsValues()
-                    ? new Totals(series, what, Math.min(bytesMax, SENT_BYTES_MAX))
+                    ? new Totals(series, what, Math.min(bytesMax, SENT_BYTES_MAX), progress)
                     : this;
         }
 
@@ -370,7 +385,10 @@ public sealed interface Question<A> {
                     what.lastTime(),
                     what.times().ascending(),
                     Long.MAX_VALUE,
-                    what.filter().ranges());
+                    what.filter().ranges(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    progress);
         }
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */

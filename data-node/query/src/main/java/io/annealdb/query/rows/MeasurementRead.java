@@ -315,10 +315,12 @@ public final class MeasurementRead {
      * meeting the condition, with a value in one of the columns wanted. Series by series, in the
      * statement's order of time.
      *
-     * @param rowsMax rows of a series after which no more are needed; more may come all the same
+     * @param rowsMax rows of a series, in all sources together, after which no more are needed;
+     *     more may come all the same
      */
     public SourceScans scans(List<SeriesSource> some, long rowsMax, QueryContext context) {
-        return scans(some, scanOf(series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax), context);
+        ShardContent.Scan scan = scanOf(series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+        return scans(some, some.size() > 1 ? scan.limitedAcrossShards() : scan, context);
     }
 
     /**

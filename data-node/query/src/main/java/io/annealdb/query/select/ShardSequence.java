@@ -22,7 +22,8 @@ import java.util.function.ToLongFunction;
  * The order in which the sources of an aggregate are read, and where that may end. A statement of
  * {@code last()} alone begins with the newest shard, and ends once each call has a point that no
  * older shard can beat; likewise {@code first()}. That takes groups that are known beforehand, one
- * a measurement: so no GROUP BY.
+ * a measurement. With GROUP BY all shards are asked, and leave out the series that newer ones of
+ * their node have answered.
  *
  * @param first how many sources are likely to be enough
  * @param ends whether neither a source nor one after it can change the result
@@ -59,10 +60,7 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
     static ShardSequence of(Aggregation what, MeasurementRead read, GroupTotals picked) {
         List<SeriesSource> sources = firstThenLast(read.sources());
         boolean last = isOnly("last", what);
-        if (!last && !isOnly("first", what)
-                || !what.tags().isEmpty()
-                || what.times().interval() > 0
-                || !read.rereadable()) {
+        if (!last && !isOnly("first", what) || what.times().interval() > 0 || !read.rereadable()) {
             return all(sources);
         }
         // Times ascend in the order of the search; shards of one time keep their order.
@@ -72,6 +70,9 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
                     return last ? ~(times.end() - 1) : times.start();
                 };
         sources.sort(Comparator.comparingLong(begin));
+        if (!what.tags().isEmpty()) {
+            return all(sources);
+        }
         List<GroupKey> groups =
                 Each.map(read.measurements(), name -> GroupKey.of(name, List.of(), List.of()));
         List<Aggregate> calls = Each.filter(what.calls(), call -> call.argument().field());

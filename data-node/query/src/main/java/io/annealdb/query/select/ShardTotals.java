@@ -63,8 +63,9 @@ final class ShardTotals {
     }
 
     /** In the order of the shards, whichever answers first. */
-    void merge(ShardSequence sequence, Question.Totals question, GroupTotals out) {
+    void merge(ShardSequence sequence, Question.Totals ofEach, GroupTotals out) {
         List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
+        Question.Totals question = stored.size() > 1 ? ofEach.acrossShards() : ofEach;
         int done = 0;
         int batch = Math.min(sequence.first(), LITTLE_AT_ONCE);
         while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {

@@ -57,6 +57,8 @@ public final class RowCache {
     private final RowLayouts layouts = new RowLayouts();
     private final StampTable stamps = new StampTable(4);
     private final StampTrail trail = new StampTrail();
+    private volatile long minTime = Long.MAX_VALUE;
+    private volatile long maxTime = Long.MIN_VALUE;
     private volatile long[][] chunks = new long[4][];
     private volatile byte[][] texts = new byte[4][];
     private int textCount;
@@ -135,12 +137,23 @@ public final class RowCache {
         }
     }
 
+    /** Of all rows; above {@link #maxTime} if there are none. */
+    public long minTime() {
+        return minTime;
+    }
+
+    public long maxTime() {
+        return maxTime;
+    }
+
     /** Adds a batch. */
     public void append(Rows batch, CachedSeries[] seriesOf) {
         if (batch.isEmpty()) {
             return;
         }
         trail.add(mark(), highest, batch.minTime(), batch.maxTime());
+        minTime = Math.min(minTime, batch.minTime());
+        maxTime = Math.max(maxTime, batch.maxTime());
         RowLayout[] layoutOf = new RowLayout[batch.shapeCount()];
         int columns = 0;
         for (int i = 0; i < layoutOf.length; i++) {

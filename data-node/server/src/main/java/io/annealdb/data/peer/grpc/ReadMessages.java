@@ -62,6 +62,7 @@ final class ReadMessages {
                 .setAscending(scan.ascending())
                 .setAsItIs(asItIs)
                 .setRowsMax(limit(scan.rowsMax()))
+                .setLimitAcrossShards(scan.progress().isPresent())
                 .addAllRanges(Each.map(scan.ranges(), ReadMessages::encode))
                 .build();
     }
@@ -99,25 +100,28 @@ final class ReadMessages {
                 .setPredicate(encode(question.series()))
                 .setAggregation(UnsafeByteOperations.unsafeWrap(question.what().encode()))
                 .setAsItIs(asItIs)
+                .setAcrossShards(question.progress().isPresent())
                 .build();
     }
 
     static ShardContent.Scan decode(ScanRequest request) {
-        return new ShardContent.Scan(
-                predicate(request.getPredicate()),
-                request.getFieldsList(),
-                request.getMinTime(),
-                request.getMaxTime(),
-                request.getAscending(),
-                rowsMax(request.getRowsMax()),
-                Each.map(request.getRangesList(), ReadMessages::decode),
-                tags(request.hasRanking(), request.getRanking())
-                        .or(
-                                () ->
-                                        tags(
-                                                request.hasRankingByMeasurement(),
-                                                request.getRankingByMeasurement())),
-                request.hasFilter() ? filter(request) : Optional.empty());
+        ShardContent.Scan scan =
+                new ShardContent.Scan(
+                        predicate(request.getPredicate()),
+                        request.getFieldsList(),
+                        request.getMinTime(),
+                        request.getMaxTime(),
+                        request.getAscending(),
+                        rowsMax(request.getRowsMax()),
+                        Each.map(request.getRangesList(), ReadMessages::decode),
+                        tags(request.hasRanking(), request.getRanking())
+                                .or(
+                                        () ->
+                                                tags(
+                                                        request.hasRankingByMeasurement(),
+                                                        request.getRankingByMeasurement())),
+                        request.hasFilter() ? filter(request) : Optional.empty());
+        return request.getLimitAcrossShards() ? scan.limitedAcrossShards() : scan;
     }
 
     /** Empty for a condition of a later release: the caller filters the rows anyway. */
@@ -141,9 +145,11 @@ final class ReadMessages {
     }
 
     static Question.Totals decode(TotalsRequest request) {
-        return new Question.Totals(
-                predicate(request.getPredicate()),
-                Aggregation.decode(request.getAggregation().toByteArray()));
+        Question.Totals question =
+                new Question.Totals(
+                        predicate(request.getPredicate()),
+                        Aggregation.decode(request.getAggregation().toByteArray()));
+        return request.getAcrossShards() ? question.acrossShards() : question;
     }
 
     /** Merges the parts in which a node has sent totals. */

@@ -118,18 +118,27 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     private Candidates candidates(SeriesPredicate predicate, RoaringBitmap found) {
+        lastCandidates = inOrder(found);
+        lastPredicate = predicate;
+        return lastCandidates;
+    }
+
+    private Candidates unanswered(SeriesPredicate predicate, ShardProgress progress) {
+        RoaringBitmap found = select(predicate);
+        progress.removeAnswered(found);
+        return inOrder(found);
+    }
+
+    private Candidates inOrder(RoaringBitmap found) {
         if (!isLookedFor(found)) {
             keepHeld(found);
         }
         KeysInMemory known = index.keysInMemory();
-        lastPredicate = predicate;
         if (known.hasAll(found)) {
             int[] ids = new SeriesOrder(known::key).of(found.toArray(), snapshot.files());
-            lastCandidates = new ListedCandidates(ids, known::key, found);
-        } else {
-            lastCandidates = new WalkedCandidates(index, listing(), found, snapshot.files());
+            return new ListedCandidates(ids, known::key, found);
         }
-        return lastCandidates;
+        return new WalkedCandidates(index, listing(), found, snapshot.files());
     }
 
     /** Not older than what was selected before. */
@@ -344,7 +353,14 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (scan.minTime() > scan.maxTime()) {
             return List.of();
         }
-        Candidates series = candidates(scan.series());
+        ShardProgress progress =
+                scan.progress().isPresent()
+                        ? new ShardProgress(scan, snapshot, index, this::fields)
+                        : null;
+        Candidates series =
+                progress != null && progress.hasAnswers()
+                        ? unanswered(scan.series(), progress)
+                        : candidates(scan.series());
         if (series.size() == 0) {
             return List.of();
         }
@@ -357,7 +373,10 @@ public final class LocalView extends IndexedNames implements ShardView {
         int count = Math.max(1, Math.min(partsMax, partCount(scan, series)));
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
-            parts.add(new SnapshotPart(snapshot, some, lanes, scan));
+            parts.add(new SnapshotPart(snapshot, some, lanes, scan, progress));
+        }
+        if (progress != null) {
+            progress.start(lanesOf.keySet(), parts.size());
         }
         return parts;
     }

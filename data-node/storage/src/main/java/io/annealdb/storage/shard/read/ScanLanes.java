@@ -74,6 +74,11 @@ final class ScanLanes {
         return lanes.length == 0;
     }
 
+    /** Whether the shard has a field of the scan, by its place there. */
+    boolean has(int field) {
+        return lanesOf[field].length > 0;
+    }
+
     /**
      * What a run comes to, field by field; null if that is not known, or some lane needs a cast.
      */

@@ -9,6 +9,7 @@ import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.SeriesMerge;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Iterator;
+import java.util.function.ObjIntConsumer;
 
 /** Some series of a snapshot: blocks are offered by their statistics before they are decoded. */
 final class SnapshotPart implements ShardView.Part {
@@ -16,9 +17,15 @@ final class SnapshotPart implements ShardView.Part {
     private final Candidates series;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
+    private final ShardProgress progress; // null unless the scan has one
 
     SnapshotPart(
-            Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
+            Snapshot snapshot,
+            Candidates series,
+            LanesByMeasurement lanesOf,
+            ShardView.Scan scan,
+            ShardProgress progress) {
+        this.progress = progress;
         this.snapshot = snapshot;
         this.series = series;
         this.lanesOf = lanesOf;
@@ -27,13 +34,35 @@ final class SnapshotPart implements ShardView.Part {
 
     @Override
     public Iterator<SeriesColumns> rows() {
-        return RankedScan.isWorthIt(scan, series)
-                ? RankedScan.rows(snapshot, series, lanesOf, scan)
-                : new SnapshotScan(snapshot, series, lanesOf, scan);
+        if (RankedScan.isWorthIt(scan, series)) {
+            return RankedScan.rows(snapshot, series, lanesOf, scan);
+        }
+        SnapshotScan rows = new SnapshotScan(snapshot, series, lanesOf, scan);
+        return progress == null ? rows : rows.reportingTo(progress.part());
     }
 
     @Override
     public void read(RowSink sink) {
+        if (progress == null) {
+            read(sink, (lanes, id) -> {});
+            return;
+        }
+        ShardProgress.Part part = progress.part();
+        FieldsTaken taken = new FieldsTaken(sink, scan.fields().size());
+        read(
+                taken,
+                (lanes, id) -> {
+                    if (taken.endSeries(lanes)) {
+                        part.answered(id);
+                    }
+                });
+        part.finish();
+    }
+
+    /**
+     * @param afterSeries takes the lanes and the number of each series that was read
+     */
+    private void read(RowSink sink, ObjIntConsumer<ScanLanes> afterSeries) {
         SeriesPlaces places = SeriesPlaces.of(snapshot, series);
         SeriesReader reader = new SeriesReader(snapshot, true, ColumnArrays.usedAgain(), places);
         SeriesReader.Wanted wanted = SeriesReader.Wanted.of(scan);
@@ -56,6 +85,7 @@ final class SnapshotPart implements ShardView.Part {
                     rows = lanes.next(each.key(), reader, wanted.ascending(), scan.rowsMax());
                 }
             }
+            afterSeries.accept(lanes, each.id());
         }
     }
 

@@ -28,6 +28,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private final SeriesPlaces places;
     private final SeriesReader reader;
     private final BlockEdges edges; // of scans that want one row of each series; else null
+    private ShardProgress.Part progress; // null without one, and at the end
     private Candidate current;
     private ScanLanes lanes;
     private SeriesColumns next;
@@ -54,6 +55,12 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                 rowsMax == 1 && picker == null
                         ? new BlockEdges(snapshot, wanted, places, reader)
                         : null;
+    }
+
+    /** Has it report the series that reach the limit; before the first row. */
+    SnapshotScan reportingTo(ShardProgress.Part part) {
+        progress = part;
+        return this;
     }
 
     @Override
@@ -84,6 +91,9 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     }
 
     private boolean startNext() {
+        if (progress != null && given >= rowsMax) {
+            progress.answered(current.id());
+        }
         while (series.hasNext()) {
             current = series.next();
             places.find(current.id());
@@ -103,6 +113,10 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
             }
         }
         current = null;
+        if (progress != null) {
+            progress.finish();
+            progress = null;
+        }
         return false;
     }
 

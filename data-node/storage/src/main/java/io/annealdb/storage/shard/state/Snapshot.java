@@ -92,6 +92,30 @@ public record Snapshot(
         files.forEach(file -> file.file().ids());
     }
 
+    /** No row is older; above {@link #maxTime} if there is none. */
+    public long minTime() {
+        long min = Long.MAX_VALUE;
+        for (ShardFile file : files) {
+            min = Math.min(min, file.file().summary().minTime());
+        }
+        for (Part part : caches()) {
+            min = Math.min(min, part.cache().minTime());
+        }
+        return min;
+    }
+
+    /** No row is newer. */
+    public long maxTime() {
+        long max = Long.MIN_VALUE;
+        for (ShardFile file : files) {
+            max = Math.max(max, file.file().summary().maxTime());
+        }
+        for (Part part : caches()) {
+            max = Math.max(max, part.cache().maxTime());
+        }
+        return max;
+    }
+
     /** Numbers of all series that a file or a cache has. */
     public RoaringBitmap ids() {
         RoaringBitmap ids = new RoaringBitmap();

@@ -9,6 +9,11 @@ public interface RowPicker {
      */
     SeriesColumns pick(SeriesColumns run);
 
+    /** How many of the rows that were picked count to the limit of their series. */
+    default int countToLimit(SeriesColumns picked) {
+        return picked.size();
+    }
+
     /** As it is sent to another node. */
     byte[] encode();
 }

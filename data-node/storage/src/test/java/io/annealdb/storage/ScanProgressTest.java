@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.FieldValue;
+import io.annealdb.points.RowPicker;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanProgress;
@@ -84,7 +85,7 @@ class ScanProgressTest {
         Seen seen = new Seen();
         try (ShardView view = shard.view()) {
             for (ShardView.Part part : view.parts(scan, 4)) {
-                if (scan.rowsMax() == Long.MAX_VALUE) {
+                if (scan.filteredRowsMax() == Long.MAX_VALUE) {
                     part.read(seen);
                 } else {
                     part.rows().forEachRemaining(seen::take);
@@ -107,6 +108,44 @@ class ScanProgressTest {
         public void take(SeriesColumns rows) {
             series.add(rows.series().toString());
         }
+    }
+
+    /** Picks all rows; those with the field b count to the limit. */
+    private static final class CountsB implements RowPicker {
+        @Override
+        public SeriesColumns pick(SeriesColumns run) {
+            return run;
+        }
+
+        @Override
+        public int countToLimit(SeriesColumns picked) {
+            return (int) IntStream.range(0, picked.size()).filter(picked.columns()[1]::has).count();
+        }
+
+        @Override
+        public byte[] encode() {
+            return new byte[0];
+        }
+    }
+
+    @Test
+    void aSeriesIsAnsweredByTheRowsThatItsFilterCounts() throws IOException {
+        ShardView.Scan scan =
+                new ShardView.Scan(
+                                new SeriesPredicate.Every(),
+                                FIELDS,
+                                0,
+                                1_000,
+                                false,
+                                Long.MAX_VALUE,
+                                List.of(),
+                                Optional.empty(),
+                                Optional.of(
+                                        new ShardView.Filter(new CountsB(), 1, Optional.empty())))
+                        .limitedAcrossShards();
+
+        assertThat(read(shard("m,s=1 a 31", "m,s=1 b 30", "m,s=2 a 30"), scan)).hasSize(2);
+        assertThat(read(shard("m,s=1 ab 20", "m,s=2 ab 20"), scan)).containsExactly("m,s=2");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.RowSink;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
@@ -59,9 +60,9 @@ public record Aggregation(
         return beside.isEmpty() && !filter.hasCondition() && portable();
     }
 
-    /** Which row of a series decides all calls, if it has a value for each. */
+    /** Which of the rows that count of a series decides all calls, if it has a value for each. */
     RowSink.Edge edge() {
-        if (times.interval() > 0 || filter.hasCondition()) {
+        if (times.interval() > 0) {
             return RowSink.Edge.NONE;
         }
         if (hasOnly(call -> call.function().equals("last"))) {
@@ -70,6 +71,18 @@ public record Aggregation(
         return hasOnly(call -> call.function().equals("first"))
                 ? RowSink.Edge.FIRST
                 : RowSink.Edge.NONE;
+    }
+
+    /**
+     * @param rows as the {@link #reader} gives them
+     */
+    boolean hasValueForEachCall(SeriesColumns rows, int row) {
+        for (int call = 0; call < calls.size(); call++) {
+            if (!rows.columns()[call].has(row)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether it can be computed where the rows lie. */

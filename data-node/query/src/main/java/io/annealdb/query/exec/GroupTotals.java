@@ -115,16 +115,14 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public Edge edge() {
-        return what.edge();
+        return what.filter().hasCondition() ? Edge.NONE : what.edge();
     }
 
     @Override
     public boolean takesEdge(SeriesColumns row) {
         SeriesColumns read = reader().read(row);
-        for (int call = 0; call < what.calls().size(); call++) {
-            if (!read.columns()[call].has(0)) {
-                return false;
-            }
+        if (!what.hasValueForEachCall(read, 0)) {
+            return false;
         }
         add(read);
         return true;

@@ -354,7 +354,7 @@ public sealed interface Question<A> {
                             ? Math.min(means.threads, VALUE_PARTS_MAX)
                             : PARTS_A_THREAD * means.threads;
             List<Callable<GroupTotals>> parts = new ArrayList<>();
-            for (ShardContent.Part part : copy.parts(scan(), partsMax)) {
+            for (ShardContent.Part part : copy.parts(localScan(), partsMax)) {
                 parts.add(() -> total(part, holding));
             }
             SharedWork<GroupTotals> work = new SharedWork<>(parts);
@@ -376,18 +376,34 @@ public sealed interface Question<A> {
                     : this;
         }
 
-        /** The rows that are read. */
+        /** The rows that count. */
         public ShardContent.Scan scan() {
+            return scan(what.times().ascending(), Optional.empty());
+        }
+
+        /** Those of them that a shard of this node has to read. */
+        private ShardContent.Scan localScan() {
+            RowSink.Edge edge = what.edge();
+            if (edge == RowSink.Edge.NONE || !what.filter().hasCondition()) {
+                return scan();
+            }
+            return scan(
+                    edge == RowSink.Edge.FIRST,
+                    Optional.of(
+                            new ShardContent.Filter(new EdgeFilter(what), 1, Optional.empty())));
+        }
+
+        private ShardContent.Scan scan(boolean ascending, Optional<ShardContent.Filter> filter) {
             return new ShardContent.Scan(
                     series,
                     what.fields(),
                     what.firstTime(),
                     what.lastTime(),
-                    what.times().ascending(),
+                    ascending,
                     Long.MAX_VALUE,
                     what.filter().ranges(),
                     Optional.empty(),
-                    Optional.empty(),
+                    filter,
                     progress);
         }
 

@@ -106,7 +106,8 @@ final class ShortReads {
         }
         long columns = blocks * what.fields().size();
         boolean fewCached =
-                cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX || what.edge() == RowSink.Edge.LAST;
+                cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX
+                        || what.edge() == RowSink.Edge.LAST && !what.filter().hasCondition();
         return fewCached && columns <= TOTALS_COLUMNS_MAX && allowance.takeColumns(columns);
     }
 

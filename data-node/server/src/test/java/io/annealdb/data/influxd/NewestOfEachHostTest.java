@@ -31,12 +31,9 @@ class NewestOfEachHostTest {
 
             for (String select :
                     List.of("last(a)", "last(b), a", "last(*)", "first(*)", "first(c)")) {
-                for (String groups : List.of("host", "zone")) {
-                    // With a condition on a field, shards read all series.
-                    String statement = "SELECT " + select + " FROM m %s GROUP BY " + groups;
-                    assertThat(series(api, statement.formatted("")))
-                            .as(statement)
-                            .isEqualTo(series(api, statement.formatted("WHERE a >= 0 OR b >= 0")));
+                for (String condition : List.of("", "WHERE a > 60", "WHERE b > 0 OR c = true")) {
+                    assertEqualToSubquery(api, select, condition, "host");
+                    assertEqualToSubquery(api, select, condition, "zone");
                 }
             }
             for (String statement :
@@ -47,6 +44,15 @@ class NewestOfEachHostTest {
                 assertFirstRows(series(api, statement + " LIMIT 2"), series(api, statement));
             }
         }
+    }
+
+    /** A subquery reads all rows. */
+    private static void assertEqualToSubquery(
+            InfluxApi api, String select, String condition, String tag) throws Exception {
+        String statement = "SELECT " + select + " FROM %s " + condition + " GROUP BY " + tag;
+        assertThat(series(api, statement.formatted("m")))
+                .as(statement)
+                .isEqualTo(series(api, statement.formatted("(SELECT * FROM m GROUP BY *)")));
     }
 
     private static void assertFirstRows(JsonNode limited, JsonNode all) {

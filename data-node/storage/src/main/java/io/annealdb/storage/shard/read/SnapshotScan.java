@@ -82,7 +82,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
 
     private void take(SeriesColumns run) {
         SeriesColumns picked = picker == null ? run : picker.pick(run);
-        given += picked.size();
+        given += picker == null ? run.size() : picker.countToLimit(picked);
         leftOut += run.size();
         if (picked.size() > 0 || leftOut >= LEFT_OUT_MAX) {
             next = picked.size() > 0 ? picked : run.rows(new int[] {run.size() - 1}, 1);

@@ -1,0 +1,40 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.points.RowPicker;
+import io.annealdb.points.SeriesColumns;
+
+/**
+ * Ends the scan of a series for {@code first()} or {@code last()} under a condition on fields. The
+ * scan begins at that end of time; no row after one that meets the condition and has a value for
+ * each call can be in the answer.
+ */
+final class EdgeFilter implements RowPicker {
+    private final Aggregation what;
+    private final ColumnReader reader;
+
+    EdgeFilter(Aggregation what) {
+        this.what = what;
+        this.reader = what.reader();
+    }
+
+    @Override
+    public SeriesColumns pick(SeriesColumns run) {
+        return what.filter().counted(reader.read(run), false, run);
+    }
+
+    @Override
+    public int countToLimit(SeriesColumns picked) {
+        SeriesColumns read = reader.read(picked);
+        for (int row = 0; row < read.size(); row++) {
+            if (what.hasValueForEachCall(read, row)) {
+                return 1;
+            }
+        }
+        return 0;
+    }
+
+    @Override
+    public byte[] encode() {
+        throw new IllegalStateException("the node that reads a shard makes this filter itself");
+    }
+}

@@ -1,0 +1,54 @@
+package io.annealdb.data.peer.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
+import io.annealdb.points.ShardId;
+import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.plan.CallSpec;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.plan.ReadTimes;
+import io.annealdb.query.plan.TimeBuckets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A peer skips series that its other shards have answered only if the caller allows it. */
+class AcrossShardsMessagesTest {
+    private static final ShardId SHARD = new ShardId(7);
+    private static final SeriesPredicate ALL = new SeriesPredicate.Every();
+
+    private static ShardContent.Scan received(ShardContent.Scan scan) {
+        return ReadMessages.decode(ReadMessages.encode(SHARD, scan, false));
+    }
+
+    private static Question.Totals received(Question.Totals question) {
+        return ReadMessages.decode(ReadMessages.encode(SHARD, question, false));
+    }
+
+    @Test
+    void ofALimit() {
+        ShardContent.Scan scan =
+                new ShardContent.Scan(ALL, List.of("v"), 0, 9, false, 3, List.of());
+
+        assertThat(received(scan).progress()).isEmpty();
+        assertThat(received(scan.limitedAcrossShards()).progress()).isPresent();
+    }
+
+    @Test
+    void ofTheLastValues() {
+        ColumnRef column = new ColumnRef("v", FieldType.INTEGER, false);
+        Question.Totals last =
+                new Question.Totals(
+                        ALL,
+                        new Aggregation(
+                                List.of("host"),
+                                List.of(new CallSpec.Aggregate("last", column, 0, List.of(), 0)),
+                                new ReadTimes(0, 9, TimeBuckets.NONE, true, 0)));
+
+        assertThat(received(last).progress()).isEmpty();
+        assertThat(received(last.acrossShards()).progress()).isPresent();
+    }
+}

@@ -33,16 +33,19 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
     }
 
     public static SeriesKey of(String measurement, Map<String, String> tags) {
-        StringBuilder out = new StringBuilder(measurement.length() + 24 * tags.size());
-        escape(measurement, false, out);
         Map<String, String> sorted = new TreeMap<>(SeriesKey::compareBytes);
-        sorted.putAll(tags);
-        sorted.forEach(
+        tags.forEach(
                 (key, value) -> {
                     if (!value.isEmpty()) {
-                        escape(key, true, out.append(','));
-                        escape(value, true, out.append('='));
+                        sorted.put(key, value);
                     }
+                });
+        StringBuilder out = new StringBuilder(measurement.length() + 24 * sorted.size());
+        escape(measurement, false, out);
+        sorted.forEach(
+                (key, value) -> {
+                    escape(key, true, out.append(','));
+                    escape(value, true, out.append('='));
                 });
         return new SeriesKey(out.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -158,6 +158,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::questions).sum();
     }
 
+    int widestScan() {
+        return shards().mapToInt(FakeShard::widestScan).max().orElse(0);
+    }
+
     int scans() {
         return shards().mapToInt(FakeShard::scans).sum();
     }

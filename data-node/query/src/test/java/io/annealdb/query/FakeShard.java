@@ -52,6 +52,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int openScans;
     private int totals;
     private int questions;
+    private int widestScan;
 
     FakeShard(long id, TimeRange times, int runLength) {
         this.times = times;
@@ -89,6 +90,11 @@ final class FakeShard implements ShardSource, ShardContent {
 
     int rowsScanned() {
         return rowsScanned;
+    }
+
+    /** The most fields that a scan has asked for. */
+    int widestScan() {
+        return widestScan;
     }
 
     int scans() {
@@ -143,6 +149,7 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     public Iterator<SeriesColumns> scan(Scan scan) {
         scans++;
+        widestScan = Math.max(widestScan, scan.fields().size());
         checkSize(scan.series());
         return new CountedScan(runs(scan).iterator());
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -163,12 +162,7 @@ public final class GroupKey implements Comparable<GroupKey> {
 
     /** The tags by name, sorted; empty where a series lacks one. */
     public Map<String, String> tagMap() {
-        Map<String, String> map = new LinkedHashMap<>();
-        List<String> parts = parts(1 + tags.size());
-        for (int i = 0; i < tags.size(); i++) {
-            map.put(tags.get(i), parts.get(i + 1));
-        }
-        return map;
+        return new GroupTags(tags, parts(1 + tags.size()).subList(1, 1 + tags.size()));
     }
 
     /** A series of the group, with no other tags. */
@@ -224,7 +218,8 @@ public final class GroupKey implements Comparable<GroupKey> {
         List<String> parts = new ArrayList<>(count);
         for (int from = 0; parts.size() < count; ) {
             int end = end(from);
-            String part = new String(bytes, from, end - from, StandardCharsets.UTF_8);
+            String part =
+                    end == from ? "" : new String(bytes, from, end - from, StandardCharsets.UTF_8);
             parts.add(
                     part.indexOf(0) < 0 ? part : part.replace("\0\uFFFD", "\0")); // 255 is no UTF-8
             from = end + END.length;

@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -50,6 +52,7 @@ final class GroupStates {
     private final BucketFinder finder;
     private final List<PartialAggregate> states = new ArrayList<>();
     private final boolean picks; // several points a bucket
+    private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
     /**
      * @param beside reads the columns wanted at the points that selectors pick
@@ -165,6 +168,16 @@ final class GroupStates {
             }
         }
         return true;
+    }
+
+    private int indexOf(Aggregate call) {
+        if (indexes == null) {
+            indexes = new HashMap<>();
+            for (int i = 0; i < states.size(); i++) {
+                indexes.putIfAbsent(what.calls().get(i), i);
+            }
+        }
+        return indexes.get(call);
     }
 
     private PortablePartial portable(int call) {
@@ -291,7 +304,7 @@ final class GroupStates {
      */
     List<CallPoint> points(int group, Aggregate spec, boolean alone) {
         ReadTimes times = what.times();
-        int call = what.calls().indexOf(spec);
+        int call = indexOf(spec);
         if (states.get(call) == null) {
             return List.of();
         }
@@ -312,7 +325,7 @@ final class GroupStates {
 
     /** The same of a call that lists values: one by one, as there may be very many. */
     Iterator<CallPoint> eachPoint(int group, Aggregate spec) {
-        PartialAggregate state = states.get(what.calls().indexOf(spec));
+        PartialAggregate state = states.get(indexOf(spec));
         if (state == null) {
             return Collections.emptyIterator();
         }
@@ -395,7 +408,7 @@ final class GroupStates {
 
     /** When the one point of a group came that a call has picked over the whole range. */
     OptionalLong pickedTime(int group, Aggregate spec) {
-        PartialAggregate state = states.get(what.calls().indexOf(spec));
+        PartialAggregate state = states.get(indexOf(spec));
         return Arrays.stream(buckets.of(group))
                 .mapToObj(state::results)
                 .flatMap(List::stream)

@@ -49,15 +49,33 @@ public record BoundSelect(
      * @throws QueryException with InfluxDB's text, where types do not go together
      */
     public static BoundSelect bind(CompiledSelect select, Schema schema) {
-        CallBinder binder = new CallBinder(select.interval(), schema.tagsHaveRows());
         FieldExpansion expansion = new FieldExpansion(select, schema);
-        List<SelectStatement.Field> pointTags = expansion.pointTags();
+        List<SelectStatement.Field> fields = typedFields(expansion, schema);
+        int pointTags = expansion.pointTags().size();
+        return of(select, schema, fields, columnNames(fields, pointTags), pointTags);
+    }
+
+    /** One for each output. */
+    static List<SelectStatement.Field> typedFields(FieldExpansion expansion, Schema schema) {
         List<SelectStatement.Field> fields = new ArrayList<>(expansion.fields());
-        fields.addAll(pointTags);
+        fields.addAll(expansion.pointTags());
         fields.replaceAll(
                 field ->
                         new SelectStatement.Field(
                                 column(field.expression(), schema), field.alias()));
+        return fields;
+    }
+
+    /**
+     * @param fields some or all of the {@link #typedFields}
+     */
+    static BoundSelect of(
+            CompiledSelect select,
+            Schema schema,
+            List<SelectStatement.Field> fields,
+            List<String> columnNames,
+            int pointTags) {
+        CallBinder binder = new CallBinder(select.interval(), schema.tagsHaveRows());
         List<FieldType> types = new ArrayList<>();
         fields.forEach(
                 field -> types.add(InfluxTypes.shown(ExprTypes.of(field.expression(), binder))));
@@ -71,15 +89,15 @@ public record BoundSelect(
         List<String> namesAround = ColumnNames.withoutNumbers(fields);
         return new BoundSelect(
                 select,
-                columnNames(fields, pointTags.size()),
-                pointTags.size(),
+                columnNames,
+                pointTags,
                 namesAround,
                 Each.map(fields, f -> RowExpr.compile(f.expression(), places)),
                 types,
                 calls,
                 aggregates(calls),
                 Each.map(columnPlaces.keySet(), ref -> column((Expr.VarRef) ref, schema)),
-                expansion.dimensions(),
+                new FieldExpansion(select, schema).dimensions(),
                 shownTags(fields, namesAround, schema),
                 schema.tagsHaveRows() ? "" : null);
     }
@@ -136,6 +154,13 @@ public record BoundSelect(
             }
         }
         return Set.copyOf(tags);
+    }
+
+    /** The names of the answer's columns, time first. */
+    public List<String> header() {
+        List<String> names = new ArrayList<>(columnNames);
+        names.add(0, select.timeName());
+        return List.copyOf(names);
     }
 
     /** Those of the names around that it has only because its top() or bottom() names a tag. */

@@ -19,6 +19,11 @@ public record ColumnRef(String name, FieldType type, boolean tag, boolean asStor
         return type != null;
     }
 
+    /** Whether all its values are texts: then it may order rows of one time. */
+    public boolean isText() {
+        return tag || type == FieldType.STRING && !asStored;
+    }
+
     /** With its type, as InfluxDB writes it: {@code usage::float}. */
     public String typedName() {
         if (tag) {

@@ -172,6 +172,11 @@ public final class MeasurementRead {
         return found.name();
     }
 
+    /** The names of the fields that it has. */
+    public Set<String> fields() {
+        return found.fields().keySet();
+    }
+
     /** More than one where reads were put {@link #together}. */
     public Set<String> measurements() {
         return names;

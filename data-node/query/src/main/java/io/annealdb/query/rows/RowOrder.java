@@ -1,7 +1,6 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.Each;
-import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
@@ -71,7 +70,7 @@ public final class RowOrder {
         for (int place :
                 IntStream.range(0, columns.size()).boxed().sorted(byName(columns)).toList()) {
             ColumnRef column = columns.get(place);
-            if (!column.tag() && (column.type() != FieldType.STRING || column.asStored())) {
+            if (!column.isText()) {
                 break;
             }
             int field = Each.count(columns.subList(0, place), ColumnRef::field);

@@ -7,6 +7,7 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.Schema;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.SeriesBound;
 import java.util.ArrayDeque;
@@ -28,8 +29,12 @@ import java.util.Set;
  * @param shards of its own FROM
  */
 record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards shards) {
-    /** Measurements whose fields are read in the same types. Parts differ in nothing else. */
-    record Part(BoundSelect bound, List<MeasurementRead> reads) {
+    /**
+     * Measurements whose fields are read in the same types. Parts differ in nothing else.
+     *
+     * @param schema with which it was bound
+     */
+    record Part(BoundSelect bound, Schema schema, List<MeasurementRead> reads) {
         Part {
             reads = List.copyOf(reads);
         }
@@ -62,7 +67,7 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
             List<MeasurementRead> reads =
                     Each.filter(part.reads(), read -> measurements.contains(read.measurement()));
             if (!reads.isEmpty()) {
-                left.add(new Part(part.bound(), reads));
+                left.add(new Part(part.bound(), part.schema(), reads));
             }
         }
         return new SelectPlan(left, subqueries, shards);
@@ -91,13 +96,27 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
         for (SubquerySource subquery : subqueries) {
             subquery.groupAlsoBy(distinguishingTags(grouped));
         }
-        if (parts.size() == 1) {
-            return run(grouped, parts.get(0).reads(), within, context, release);
-        }
-        List<SelectRun> runs = new ArrayList<>();
+        List<QueryResult> runs = new ArrayList<>();
         for (Part part : parts) {
-            BoundSelect own = part.bound().groupedAlsoBy(around);
-            runs.add(run(own, part.reads(), within, context, () -> {}));
+            BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);
+            QueryContext checked = SeriesBound.checked(part.reads(), shards, context);
+            // Series that are still to be counted are counted over all measurements together.
+            List<FieldParts.Part> narrow =
+                    checked.limits().maxSelectSeries() > 0 ? List.of() : FieldParts.of(part);
+            if (parts.size() == 1 && narrow.isEmpty()) {
+                return run(own, part.reads(), within, checked, release);
+            }
+            if (narrow.isEmpty()) {
+                runs.add(run(own, part.reads(), within, checked, () -> {}));
+            }
+            List<String> header = own.header();
+            for (FieldParts.Part some : narrow) {
+                BoundSelect fewer = some.bound().groupedAlsoBy(around);
+                SelectRun run = run(fewer, some.reads(), within, checked, () -> {});
+                // A null is no field of a point: rows that are written do without.
+                boolean written = own.select().into();
+                runs.add(written ? run : new WidenedResult(run, header, some.outputs()));
+            }
         }
         boolean ascending = grouped.select().ascending() || within && !grouped.calls().isEmpty();
         if (!ascending) {
@@ -119,22 +138,21 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
             boolean within,
             QueryContext context,
             Runnable release) {
-        QueryContext checked = SeriesBound.checked(reads, shards, context);
         return bound.calls().isEmpty()
-                ? new StoredSelect(bound, reads, shards, checked, release)
-                : new CallSelect(bound, reads, shards, within, checked, release);
+                ? new StoredSelect(bound, reads, shards, context, release)
+                : new CallSelect(bound, reads, shards, within, context, release);
     }
 
     /** The answer to one SELECT whose measurements are read part after part. */
     private static final class SuccessiveRuns implements QueryResult {
-        private final Deque<SelectRun> left;
+        private final Deque<QueryResult> left;
         private final Runnable release;
 
         /**
          * @param runs in the order of the answer
          * @param release gives back the shards; run once
          */
-        SuccessiveRuns(List<SelectRun> runs, Runnable release) {
+        SuccessiveRuns(List<QueryResult> runs, Runnable release) {
             this.left = new ArrayDeque<>(runs);
             this.release = release;
         }

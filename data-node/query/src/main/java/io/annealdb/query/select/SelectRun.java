@@ -12,7 +12,6 @@ import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.SeriesLimits;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -35,9 +34,7 @@ abstract class SelectRun implements QueryResult {
         this.ofGroup = this.context.part();
         this.release = release;
         this.seriesLimits = SeriesLimits.of(bound.select(), context);
-        List<String> names = new ArrayList<>(bound.columnNames());
-        names.add(0, bound.select().timeName());
-        this.columns = List.copyOf(names);
+        this.columns = bound.header();
         refuseTooManyBuckets();
     }
 

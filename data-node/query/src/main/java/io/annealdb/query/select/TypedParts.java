@@ -44,23 +44,20 @@ record TypedParts(
         for (List<FoundMeasurement> some : alike) {
             Map<String, FieldType> types = alone ? schema.fields() : types(some);
             Set<String> asStored = asStored(some);
+            Schema own = alone && asStored.isEmpty() ? schema : schema.readAs(types, asStored);
             BoundSelect bound;
             try {
-                bound =
-                        BoundSelect.bind(
-                                select,
-                                alone && asStored.isEmpty()
-                                        ? schema
-                                        : schema.readAs(types, asStored));
+                bound = BoundSelect.bind(select, own);
             } catch (QueryException e) {
                 if (common == null) {
                     throw e;
                 }
                 types = schema.fields();
                 asStored = Set.of();
+                own = schema;
                 bound = common;
             }
-            parts.add(new SelectPlan.Part(bound, reads(some, types)));
+            parts.add(new SelectPlan.Part(bound, own, reads(some, types)));
             look(some, types, asStored, leftOut);
         }
         leftOut.report(client);

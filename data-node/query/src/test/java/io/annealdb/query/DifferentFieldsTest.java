@@ -1,0 +1,131 @@
+package io.annealdb.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Wildcards over measurements that each have fields of their own. */
+class DifferentFieldsTest {
+    private final FakeCluster cluster = new FakeCluster(1_000, 2, 3).create("db");
+    private final Map<String, String> types = new TreeMap<>();
+    private final List<String> measurements = new ArrayList<>();
+
+    /**
+     * The first measurement has floats alone, the last has one field; the others begin with texts.
+     */
+    private void write(int count, int fields) {
+        Random random = new Random(7);
+        for (int m = 0; m < count; m++) {
+            String name = "m%03d".formatted(m);
+            measurements.add(name);
+            for (int point = 0; point < 12; point++) {
+                List<String> values = new ArrayList<>();
+                for (int f = 0; f < (m == count - 1 ? 1 : fields); f++) {
+                    boolean text = f == 0 && m > 0 && m < count - 1;
+                    String field = "%s_%02d".formatted(name, f);
+                    types.put(field, text ? "string" : "float");
+                    int value = random.nextInt(9);
+                    values.add(field + "=" + (text ? "\"s" + value + "\"" : value));
+                }
+                String series = name + ",zone=z" + point % 3;
+                cluster.write(
+                        "db",
+                        series + " " + String.join(",", values) + " " + (point / 3 * 700 + 5));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    mean       | GROUP BY time(500ns), zone
+                    mean       | GROUP BY time(500ns) fill(previous) ORDER BY time DESC
+                    mean       | GROUP BY time(500ns) fill(3)
+                    max        | GROUP BY zone SLIMIT 1
+                    median     | LIMIT 1
+                    difference | GROUP BY zone LIMIT 2 OFFSET 1
+                    """)
+    void callsAnswerAsForEachMeasurementAlone(String function, String rest) {
+        write(8, 20);
+        String named =
+                types.keySet().stream()
+                        .filter(field -> types.get(field).equals("float"))
+                        .map(field -> "%s(%s::float) AS %1$s_%2$s".formatted(function, field))
+                        .collect(Collectors.joining(", "));
+        assertAsAlone(function + "(*)", named, rest);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIMIT 5", "ORDER BY time DESC", "GROUP BY zone", "fill(1)"})
+    void rowsOfOneTimeKeepTheirOrder(String rest) {
+        write(8, 20);
+        String named =
+                types.keySet().stream()
+                        .map(field -> field + "::" + types.get(field))
+                        .collect(Collectors.joining(", "));
+        assertAsAlone("*::field", named, rest);
+    }
+
+    private void assertAsAlone(String wildcard, String named, String rest) {
+        String statement = "SELECT %s FROM %s WHERE time >= 0 AND time < 2500 " + rest;
+        String expected =
+                (rest.contains("DESC") ? Lists.reverse(measurements) : measurements)
+                        .stream()
+                                .map(name -> Answer.of(cluster, statement.formatted(named, name)))
+                                .collect(Collectors.joining("\n"));
+        assertThat(Answer.of(cluster, statement.formatted(wildcard, "/.*/")))
+                .startsWith("m00")
+                .isEqualTo(expected);
+        assertThat(cluster.allClosed()).isTrue();
+    }
+
+    @Test
+    void aSelectorOnTheOnlyFieldOfItsPartDoesNotShowTheTimeOfItsPoint() {
+        cluster.write("db", "a v=1 5", "b v=2 6");
+        for (int f = 0; f < 40; f++) {
+            cluster.write("db", "c v=\"text\",w" + f + "=1 7");
+        }
+        assertThat(Answer.of(cluster, "SELECT last(*) FROM /.*/").lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains(" | 0 "));
+    }
+
+    @Test
+    void aSubqueryHasAllItsColumns() {
+        write(8, 20);
+        assertThat(Answer.of(cluster, "SELECT max(count_m006_19) FROM (SELECT count(*) FROM /.*/)"))
+                .isEqualTo("m006 | time max | 0 12");
+    }
+
+    @Test
+    void aShardIsNotAskedForTheFieldsOfAllMeasurements() {
+        write(30, 20);
+        assertThat(Answer.of(cluster, "SELECT mean(*) FROM /.*/ GROUP BY *")).startsWith("m000");
+        assertThat(Answer.of(cluster, "SELECT * FROM /.*/")).startsWith("m000");
+        assertThat(cluster.widestScan()).isBetween(20, 80);
+    }
+
+    @Test
+    void requestsDoNotGrowWithTheMeasurements() {
+        for (int m = 0; m < 400; m++) {
+            for (int f = 0; f < 20; f++) {
+                cluster.write("db", "m%03d f%d_%d=1 5".formatted(m, m, f));
+            }
+        }
+        String statement = "SELECT sum(*) INTO other..:MEASUREMENT FROM /.*/";
+        assertThat(Answer.of(cluster, statement).lines()).hasSize(400);
+        int shards = 2;
+        assertThat(cluster.totals()).isBetween(2 * shards, 64 * shards);
+    }
+}

@@ -170,8 +170,8 @@ class ManyShardGroupsTest {
         }
         assertThat(Answer.of(cluster, ONE_BY_ONE).lines()).hasSizeGreaterThanOrEqualTo(10);
         assertThat(cluster.rowsScanned())
-                .as("for each column: nine groups their own rows, the one without the tag all")
-                .isEqualTo(2 * (9 * 40 + 400));
+                .as("nine groups their own rows, the one without the tag all")
+                .isEqualTo(9 * 40 + 400);
     }
 
     @Test
@@ -183,8 +183,8 @@ class ManyShardGroupsTest {
         assertThat(scans(cluster, ONE_BY_ONE.replace(" SLIMIT 1000", "")))
                 .as("together")
                 .isEqualTo(3);
-        assertThat(scans(cluster, ONE_BY_ONE)).isEqualTo(100 * 3 * 2);
-        assertThat(scans(cluster.elsewhere(), ONE_BY_ONE)).as("three windows").isEqualTo(3 * 3 * 2);
+        assertThat(scans(cluster, ONE_BY_ONE)).isEqualTo(100 * 3);
+        assertThat(scans(cluster.elsewhere(), ONE_BY_ONE)).as("three windows").isEqualTo(3 * 3);
     }
 
     @Test
@@ -199,7 +199,7 @@ class ManyShardGroupsTest {
         }
         String statement = ONE_BY_ONE.replace("GROUP", "WHERE d != 'd1' GROUP");
         String expected = Answer.of(cluster, statement);
-        assertThat(scans(cluster.elsewhere(), statement)).as("two windows").isEqualTo(2 * 2 * 2);
+        assertThat(scans(cluster.elsewhere(), statement)).as("two windows").isEqualTo(2 * 2);
         assertThat(Answer.of(cluster, statement)).isEqualTo(expected);
     }
 

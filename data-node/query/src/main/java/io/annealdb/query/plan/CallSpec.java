@@ -91,6 +91,11 @@ public sealed interface CallSpec extends CallInput {
             }
         }
 
+        /** Whether a result is given with the value that leads to it, and at its time. */
+        public boolean resultsHaveTimeOfValue() {
+            return !function.equals("integral") && !function.startsWith("holt_winters");
+        }
+
         @Override
         public FieldType resultType() {
             FieldType type =

@@ -54,7 +54,6 @@ public final class GroupWindows {
     private final UnaryOperator<MeasurementRead> reading;
     private final Map<MeasurementRead, MeasurementRead> reads = new IdentityHashMap<>();
     private final long rowsMax;
-    private final int beside;
     private final QueryContext context;
     private final Map<MeasurementRead, Map<SeriesSource, SeriesSource>> fetched =
             new IdentityHashMap<>();
@@ -70,20 +69,17 @@ public final class GroupWindows {
      * @param inOrder the groups as they will be asked for
      * @param reading what is read in place of the read that a group was found in
      * @param rowsMax as {@link MeasurementRead#scans} has it
-     * @param beside how many windows the statement has side by side
      */
     public GroupWindows(
             SeriesGroups groups,
             List<GroupKey> inOrder,
             UnaryOperator<MeasurementRead> reading,
             long rowsMax,
-            int beside,
             QueryContext context) {
         this.groups = groups;
         this.inOrder = inOrder;
         this.reading = reading;
         this.rowsMax = rowsMax;
-        this.beside = beside;
         this.context = context;
     }
 
@@ -140,7 +136,7 @@ public final class GroupWindows {
     }
 
     private long bytesMax() {
-        return context.room().share() / SHARE / beside;
+        return context.room().share() / SHARE;
     }
 
     /** The groups that have too many series in some shard to name them. */

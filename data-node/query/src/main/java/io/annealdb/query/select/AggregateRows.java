@@ -1,11 +1,10 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.CallSpec;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -16,44 +15,52 @@ import java.util.NoSuchElementException;
  */
 final class AggregateRows implements Iterator<Object[]> {
     private final BoundSelect bound;
-    private final List<Points> calls = new ArrayList<>();
+    private final List<CallCursor> calls;
+    private final TransformationPass pass;
     private final Object[] row;
+    private CallPoint first; // of the next row; null until it is found
 
     AggregateRows(BoundSelect bound, CallResults results) {
         this.bound = bound;
         this.row = new Object[bound.calls().size() + bound.columns().size()];
-        for (CallSpec call : bound.calls()) {
-            Iterator<CallPoint> points = results.of(call);
-            for (long skip = 0; skip < bound.select().rowOffset() && points.hasNext(); skip++) {
-                points.next();
-            }
-            calls.add(new Points(points));
-        }
+        this.calls = Each.map(bound.calls(), results::cursor);
+        this.pass = results.pass();
     }
 
     @Override
     public boolean hasNext() {
-        for (int call = 0; call < calls.size(); call++) { // no stream: answers have many groups
-            if (calls.get(call).head() != null) {
-                return true;
+        if (first == null) {
+            first = first();
+        }
+        return first != null;
+    }
+
+    /** The earliest result, once no call that waits for rows can get one up to its time. */
+    private CallPoint first() {
+        while (true) {
+            CallPoint earliest = null;
+            boolean waits = false;
+            for (int call = 0; call < calls.size(); call++) { // no stream: answers have many groups
+                CallPoint head = calls.get(call).head();
+                if (head == null) {
+                    waits |= calls.get(call).waits();
+                } else if (earliest == null || before(head.time(), earliest.time())) {
+                    earliest = head;
+                }
+            }
+            if (!waits || !(earliest == null ? pass.advance() : pass.advanceTo(earliest.time()))) {
+                return earliest;
             }
         }
-        return false;
     }
 
     @Override
     public Object[] next() {
-        Points first = null;
-        for (Points points : calls) {
-            boolean sooner =
-                    points.head() != null
-                            && (first == null || before(points.head().time(), first.head().time()));
-            first = sooner ? points : first;
-        }
-        if (first == null) {
+        if (!hasNext()) {
             throw new NoSuchElementException("no more rows");
         }
-        long time = first.head().time();
+        long time = first.time();
+        first = null;
         for (int call = 0; call < calls.size(); call++) {
             CallPoint head = calls.get(call).head();
             boolean here = head != null && head.time() == time;
@@ -98,27 +105,5 @@ final class AggregateRows implements Iterator<Object[]> {
         }
         FieldType type = bound.calls().get(place).resultType();
         return type == null ? null : OutputRows.missing(fill, type);
-    }
-
-    /** The results of one call, LIMIT applied. */
-    private final class Points {
-        private final Iterator<CallPoint> points;
-        private long left;
-        private CallPoint head;
-
-        Points(Iterator<CallPoint> points) {
-            this.points = points;
-            this.left = bound.select().limit() == 0 ? Long.MAX_VALUE : bound.select().limit();
-            advance();
-        }
-
-        CallPoint head() {
-            return head;
-        }
-
-        void advance() {
-            head = left > 0 && points.hasNext() ? points.next() : null;
-            left--;
-        }
     }
 }

@@ -5,7 +5,6 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
@@ -26,8 +25,14 @@ import java.util.function.Function;
 final class CallResults {
     private final BoundSelect bound;
     private final Function<Aggregate, CallPoints> totals;
-    private final GroupValues.Points stored;
+    private final GroupValues.Rows stored;
     private final QueryContext context;
+
+    /** Of transformations whose results have the time of their value: these keep in step. */
+    private TransformationPass inStep;
+
+    /** Of the others, which may have to read far ahead for their next result. */
+    private TransformationPass ahead;
 
     /**
      * @param totals what the aggregates come to in the group
@@ -36,7 +41,7 @@ final class CallResults {
     CallResults(
             BoundSelect bound,
             Function<Aggregate, CallPoints> totals,
-            GroupValues.Points stored,
+            GroupValues.Rows stored,
             QueryContext context) {
         this.bound = bound;
         this.totals = totals;
@@ -44,7 +49,32 @@ final class CallResults {
         this.context = context;
     }
 
-    Iterator<CallPoint> of(CallSpec call) {
+    /** Of all calls before any is read. */
+    CallCursor cursor(CallSpec call) {
+        if (call instanceof CallSpec.Transformation transformation
+                && transformation.input() instanceof ColumnRef field
+                && transformation.resultsHaveTimeOfValue()
+                && stored.has(field)) {
+            inStep = inStep == null ? newPass() : inStep;
+            return CallCursor.waitingFor(add(transformation, inStep), bound.select());
+        }
+        return CallCursor.of(of(call), bound.select());
+    }
+
+    /** The one that cursors wait for; null if none does. */
+    TransformationPass pass() {
+        return inStep;
+    }
+
+    private TransformationPass newPass() {
+        return new TransformationPass(bound.select(), stored.open(), context);
+    }
+
+    private TransformationPass.Results add(CallSpec.Transformation call, TransformationPass pass) {
+        return pass.add(transformation(call), stored.columns().get(call.column()), call.lookback());
+    }
+
+    private Iterator<CallPoint> of(CallSpec call) {
         return call instanceof Aggregate aggregate
                 ? of(aggregate)
                 : of((CallSpec.Transformation) call);
@@ -62,31 +92,32 @@ final class CallResults {
     }
 
     private Iterator<CallPoint> of(CallSpec.Transformation call) {
+        if (call.input() instanceof CallSpec inner) {
+            return new TransformedPoints(of(inner), transformation(call));
+        }
+        if (!stored.has(call.column())) {
+            return Collections.emptyIterator();
+        }
+        ahead = ahead == null ? newPass() : ahead;
+        return add(call, ahead);
+    }
+
+    private Transformation transformation(CallSpec.Transformation call) {
         CompiledSelect select = bound.select();
         FieldType type =
                 call.input() instanceof CallSpec inner
                         ? inner.resultType()
                         : ((ColumnRef) call.input()).type();
-        Transformation transformation =
-                Transformations.of(
-                        call.function(),
-                        call.parameters(),
-                        type == FieldType.INTEGER || type == FieldType.UNSIGNED,
-                        new Transformations.Grouping(
-                                select.interval(),
-                                select.ascending(),
-                                select::bucket,
-                                select.times()::bucketEnd,
-                                context::checkCancelled));
-        return new TransformedPoints(input(call.input(), call.lookback()), transformation);
-    }
-
-    private Iterator<CallPoint> input(CallInput input, long lookback) {
-        if (input instanceof CallSpec call) {
-            return of(call);
-        }
-        ColumnRef column = (ColumnRef) input;
-        return column.field() ? stored.of(column, lookback) : Collections.emptyIterator();
+        return Transformations.of(
+                call.function(),
+                call.parameters(),
+                type == FieldType.INTEGER || type == FieldType.UNSIGNED,
+                new Transformations.Grouping(
+                        select.interval(),
+                        select.ascending(),
+                        select::bucket,
+                        select.times()::bucketEnd,
+                        context::checkCancelled));
     }
 
     /**

@@ -160,7 +160,7 @@ final class CallSelect extends SelectRun {
 
     private SeriesGroups listGroups(QueryContext held) {
         boolean once = bound.calls().size() == 1 && readsStored(bound.calls().get(0));
-        // Of several calls each has scans of its own, which rows fetched for all do not serve.
+        // Several calls may take two passes.
         List<MeasurementRead> read =
                 once && fetched != null ? fetched : MeasurementRead.together(reads);
         return once
@@ -350,10 +350,9 @@ final class CallSelect extends SelectRun {
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
         boolean hasValues = stored != null && (union == null || union.hasValues());
-        GroupValues.Points points =
-                hasValues ? stored.points(group, ofGroup) : GroupValues.Points.NONE;
+        GroupValues.Rows rows = hasValues ? stored.rows(group, ofGroup) : GroupValues.Rows.NONE;
         return new AggregateRows(
-                bound, new CallResults(bound, results(group, ofGroup), points, ofGroup));
+                bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
     }
 
     @Override

@@ -4,31 +4,29 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallInput;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.GroupWindows;
 import io.annealdb.query.rows.HeadForm;
 import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.TimeBatches;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The values that transformations work on as they are stored, group by group: of all groups by one
@@ -36,16 +34,15 @@ import java.util.Set;
  */
 final class GroupValues {
     private final BoundSelect bound;
-    private final List<ColumnRef> fields; // in the order in which one scan has them
-    private final Map<ColumnRef, GroupWindows> windows; // empty where one scan reads all groups
+    private final Map<ColumnRef, Integer> columns = new HashMap<>();
+    private final GroupWindows windows; // null where one scan reads all groups
     private final SortedGroups heads; // null where each is read for itself
 
-    private GroupValues(
-            BoundSelect bound, Map<ColumnRef, GroupWindows> windows, SortedGroups heads) {
+    private GroupValues(BoundSelect bound, GroupWindows windows, SortedGroups heads) {
         this.bound = bound;
-        this.fields = fields(bound);
         this.windows = windows;
         this.heads = heads;
+        fields(bound).forEach(field -> columns.put(field, columns.size()));
     }
 
     /**
@@ -55,20 +52,14 @@ final class GroupValues {
      */
     static GroupValues of(
             BoundSelect bound, SeriesGroups listed, List<GroupKey> inOrder, QueryContext context) {
-        List<ColumnRef> columns = fields(bound);
-        Map<ColumnRef, GroupWindows> windows = new HashMap<>();
-        for (ColumnRef column : columns) {
-            List<ColumnReader.Wanted> wanted = List.of(ColumnReader.Wanted.of(column));
-            windows.put(
-                    column,
-                    new GroupWindows(
-                            listed,
-                            inOrder,
-                            read -> read.gives(wanted) ? read : read.wanting(wanted),
-                            Long.MAX_VALUE,
-                            columns.size(),
-                            context));
-        }
+        List<ColumnReader.Wanted> wanted = Each.map(fields(bound), ColumnReader.Wanted::of);
+        GroupWindows windows =
+                new GroupWindows(
+                        listed,
+                        inOrder,
+                        read -> read.gives(wanted) ? read : read.wanting(wanted),
+                        Long.MAX_VALUE,
+                        context);
         return new GroupValues(bound, windows, null);
     }
 
@@ -85,7 +76,7 @@ final class GroupValues {
 
     /** Of groups that one scan has read. */
     static GroupValues of(BoundSelect bound, SortedGroups heads) {
-        return new GroupValues(bound, Map.of(), heads);
+        return new GroupValues(bound, null, heads);
     }
 
     /**
@@ -131,27 +122,29 @@ final class GroupValues {
         }
     }
 
-    /** The values of the group that was given last. */
-    Points points(GroupKey group, QueryContext ofGroup) {
-        CompiledSelect select = bound.select();
+    /** Of the group that was given last. */
+    Rows rows(GroupKey group, QueryContext ofGroup) {
         if (heads != null) {
-            return (field, lookback) ->
-                    new StoredPoints(select, heads.rows(), fields.indexOf(field), lookback);
+            return new Rows(columns, heads::rows);
         }
-        RowOrder order = RowOrder.byTime(select.ascending());
-        return (field, lookback) -> {
-            List<SeriesGroups.Part> parts = windows.get(field).parts(group);
-            return new StoredPoints(
-                    select, TimeBatches.of(parts, order, Long.MAX_VALUE, ofGroup), 0, lookback);
-        };
+        RowOrder order = RowOrder.byTime(bound.select().ascending());
+        return new Rows(
+                columns,
+                () -> TimeBatches.of(windows.parts(group), order, Long.MAX_VALUE, ofGroup));
     }
 
-    /** The values of one group. */
-    interface Points {
+    /**
+     * The stored rows of one group.
+     *
+     * @param columns the index that each field has in them
+     * @param open from the first on, each time it is called
+     */
+    record Rows(Map<ColumnRef, Integer> columns, Supplier<OrderedRows> open) {
         /** Of a group that has none. */
-        Points NONE = (field, lookback) -> Collections.emptyIterator();
+        static final Rows NONE = new Rows(Map.of(), null);
 
-        /** As {@link StoredPoints} has them. */
-        Iterator<CallPoint> of(ColumnRef field, long lookback);
+        boolean has(ColumnRef field) {
+            return columns.containsKey(field);
+        }
     }
 }

@@ -135,7 +135,7 @@ final class StoredGroups {
 
     private Iterator<GroupKey> oneByOne(SeriesGroups all) {
         List<GroupKey> inOrder = all.inOrder(bound.select().ascending());
-        members = new GroupWindows(all, inOrder, read -> read, rowsMax, 1, context);
+        members = new GroupWindows(all, inOrder, read -> read, rowsMax, context);
         return inOrder.iterator();
     }
 

@@ -6,9 +6,9 @@
  *        │ calls                                              │ rows as stored
  *        ▼                                                    ▼
  *   CallSelect: totals of groups                         StoredSelect: rows merged by time
- *        ▼                                                    │                  │ values of one field
+ *        ▼                                                    │                  │ values of fields
  *   CallResults: FilledPoints, TransformedPoints              ▼                  ▼
- *        ▼                                                 RawRows          StoredPoints ─▶ TransformedPoints
+ *        ▼                                                 RawRows          TransformationPass
  *   AggregateRows: LIMIT, calls side by side ◀────────────────│──────────────────┘
  *        └──────────────────▶ SelectRun ◀─────────────────────┘
  *                                 groups in the order of the answer

@@ -8,7 +8,7 @@ import java.util.Iterator;
  */
 public interface StoredRows extends Iterator<Object[]> {
     /**
-     * The rows that come next; fewer than wanted at the end alone.
+     * The rows that come next; fewer than wanted at the end, and where they are large.
      *
      * @param rowsMax at least 1
      */

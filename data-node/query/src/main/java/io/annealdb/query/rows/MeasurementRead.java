@@ -300,6 +300,11 @@ public final class MeasurementRead {
         return wanted.equals(columns);
     }
 
+    /** How many fields a scan reads. */
+    int scannedFields() {
+        return reader.scanned().size();
+    }
+
     /** Which rows count, once it is known which columns are wanted. */
     public RowFilter rowFilter() {
         return rows;

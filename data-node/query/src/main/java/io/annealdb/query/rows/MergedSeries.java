@@ -19,12 +19,20 @@ import java.util.function.Predicate;
 
 /**
  * The rows of one group, merged over series and shards in their {@link RowOrder}; of one time,
- * those of a subquery stand in order of its answer. A group of few series is streamed; of many, the
- * rows of each source are gathered first: where there are very many, only those that come first, as
- * many as are wanted, or a slice of time after the other. What cannot be sliced, as it is all of
- * one time or cannot be read twice, is sorted on disk.
+ * those of a subquery stand in order of its answer. A group of few series is streamed; of many or
+ * wide ones, the rows of each source are gathered first: where there are very many, only those that
+ * come first, as many as are wanted, or a slice of time after the other. What cannot be sliced, as
+ * it is all of one time or cannot be read twice, is sorted on disk.
  */
 public final class MergedSeries implements OrderedRows {
+    /** What an open scan holds of a field, about: a block, and the copies that are made of it. */
+    private static final long STREAMED_FIELD_BYTES = 32 << 10;
+
+    /**
+     * Series of so few fields are streamed in any heap: {@link TimeBatches} bounds their number.
+     */
+    private static final int NARROW_FIELDS = 16;
+
     private final List<SeriesGroups.Part> parts;
     private final QueryContext context;
     private final FirstRows first;
@@ -81,8 +89,9 @@ public final class MergedSeries implements OrderedRows {
         gathered.clear();
         List<SeriesGroups.Part> inSlice = Each.filter(parts, this::mayBeInSlice);
         Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few = new IdentityHashMap<>();
+        boolean tooWide = areTooWideToStream(inSlice);
         for (SeriesGroups.Part part : inSlice) {
-            if (part.isFew()) {
+            if (part.isFew() && !(tooWide && part.source() instanceof ShardSource)) {
                 few.put(part, begin(part)); // all before the first is waited for
             }
         }
@@ -97,20 +106,37 @@ public final class MergedSeries implements OrderedRows {
         return true;
     }
 
+    /** Whether the blocks that open scans of their series would hold find no room together. */
+    private boolean areTooWideToStream(List<SeriesGroups.Part> some) {
+        long scans = 0;
+        long fields = 0;
+        for (SeriesGroups.Part part : some) {
+            if (part.isFew() && part.source() instanceof ShardSource) {
+                scans += part.size();
+                fields += (long) part.size() * part.read().scannedFields();
+            }
+        }
+        return scans > 1
+                && fields > NARROW_FIELDS * scans
+                && fields * STREAMED_FIELD_BYTES > context.room().share();
+    }
+
     /**
      * @param some of one read
-     * @param few the scans of the parts that have few series
+     * @param few the scans of the parts that are streamed
      */
     private boolean open(
             List<SeriesGroups.Part> some,
             Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few) {
         MeasurementRead read = some.get(0).read();
         List<SeriesSource> many =
-                Each.map(Each.filter(some, part -> !part.isFew()), SeriesGroups.Part::source);
+                Each.map(
+                        Each.filter(some, part -> !few.containsKey(part)),
+                        SeriesGroups.Part::source);
         ShardContent.Scan scan = scanOf(read, read.series(some.get(0).group()));
         try (SourceScans scans = read.scans(many, scan, context)) {
             for (SeriesGroups.Part part : some) {
-                if (part.isFew()) {
+                if (few.containsKey(part)) {
                     few.get(part).forEach(rows -> add(rows, read.ofSubquery()));
                 } else if (!gather(part, scans.next())) {
                     return false;

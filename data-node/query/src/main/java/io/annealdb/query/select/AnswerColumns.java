@@ -17,6 +17,9 @@ import java.util.function.Function;
 final class AnswerColumns implements Iterator<SeriesColumns> {
     private static final int ROWS_MAX = 1_000;
 
+    /** Of a run, which has fewer rows where they are wide. */
+    private static final int VALUES_MAX = 64_000;
+
     private final QueryResult answer;
     private final Function<String, List<FieldType>> typesOf;
     private List<FieldType> types;
@@ -62,7 +65,8 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
             throw new NoSuchElementException("no more rows");
         }
         List<Object[]> rows = new ArrayList<>();
-        while (rows.size() < ROWS_MAX && series.rows().hasNext()) {
+        int rowsMax = Math.min(ROWS_MAX, 1 + VALUES_MAX / series.columns().size());
+        while (rows.size() < rowsMax && series.rows().hasNext()) {
             rows.add(series.rows().next());
         }
         long[] times = new long[rows.size()];

@@ -9,6 +9,12 @@ import io.annealdb.query.rows.SeriesCursor;
 
 /** The rows of one group where each column of the answer is a field or a tag as it is stored. */
 final class PlainRows implements StoredRows {
+    /** Of a block as text, about. */
+    private static final long BLOCK_BYTES = 1 << 20;
+
+    private static final int VALUE_BYTES = 16;
+
+    private final long rowBytes; // beside its strings
     private final StoredColumns columns;
     private final RawRows rows;
     private final OrderedRows merged;
@@ -17,6 +23,7 @@ final class PlainRows implements StoredRows {
      * @param rows of the series merged
      */
     PlainRows(StoredColumns columns, RawRows rows, OrderedRows merged) {
+        this.rowBytes = (long) VALUE_BYTES * columns.tags().length;
         this.columns = columns;
         this.rows = rows;
         this.merged = merged;
@@ -34,16 +41,36 @@ final class PlainRows implements StoredRows {
 
     @Override
     public RowBlock nextBlock(int rowsMax) {
+        return nextBlock(rowsMax, BLOCK_BYTES);
+    }
+
+    /**
+     * @param bytesMax it ends with the row that makes it so large as text
+     */
+    RowBlock nextBlock(int rowsMax, long bytesMax) {
         int wanted = (int) Math.min(rowsMax, rows.left());
         StoredRun[] runs = new StoredRun[wanted];
         int[] at = new int[wanted];
         int size = 0;
-        while (size < wanted && rows.hasNext()) {
+        for (long bytes = 0; size < wanted && bytes < bytesMax && rows.hasNext(); ) {
             SeriesCursor head = merged.head();
             runs[size] = head.shown(columns);
+            bytes += rowBytes + textBytes(runs[size], head.row());
             at[size++] = head.row();
             rows.pass();
         }
         return new RowBlock(size, runs, at);
+    }
+
+    private static long textBytes(StoredRun run, int row) {
+        byte[][][] texts = run.texts();
+        long bytes = 0;
+        for (int field = 0; texts != null && field < texts.length; field++) {
+            int at = row * texts.length + field;
+            if (texts[field] != null && (run.present() == null || run.present()[at])) {
+                bytes += texts[field][(int) run.bits()[at]].length;
+            }
+        }
+        return bytes;
     }
 }

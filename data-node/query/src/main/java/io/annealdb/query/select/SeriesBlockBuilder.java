@@ -12,6 +12,9 @@ final class SeriesBlockBuilder {
     /** A block ends with the series in which it becomes so long. */
     private static final int ROWS_MIN = 512;
 
+    /** Or has so many values. */
+    private static final int VALUES_MIN = 32_768;
+
     private final String name;
     private final List<String> tags;
     private final List<String> columns;
@@ -45,7 +48,7 @@ final class SeriesBlockBuilder {
     }
 
     boolean isFull() {
-        return rows >= ROWS_MIN;
+        return rows >= ROWS_MIN || (long) rows * columns.size() >= VALUES_MIN;
     }
 
     /** Adds a series of one run. */

@@ -33,6 +33,8 @@ final class StoredSelect extends SelectRun {
     /** Of a group that is written down in one piece. */
     private static final long ROWS_AT_ONCE_MAX = 1_024;
 
+    private static final long VALUES_AT_ONCE_MAX = 65_536;
+
     private final BoundSelect bound;
     private final List<MeasurementRead> reads;
     private final OpenShards shards;
@@ -143,13 +145,14 @@ final class StoredSelect extends SelectRun {
         }
         groups();
         SeriesBlockBuilder block = blockOf(reads.get(0).measurement());
-        return stored.smallGroups(rowsMax <= ROWS_AT_ONCE_MAX ? Long.MAX_VALUE : ROWS_AT_ONCE_MAX)
+        long atOnce = Math.min(ROWS_AT_ONCE_MAX, 1 + VALUES_AT_ONCE_MAX / bound.outputs().size());
+        return stored.smallGroups(rowsMax <= atOnce ? Long.MAX_VALUE : atOnce)
                 .map(groups -> new HeadBlocks(groups, this::merged, block, context));
     }
 
     private RowBlock merged(List<StoredRun> runs) {
         int rows = runs.stream().mapToInt(run -> run.times().length).sum();
-        return ((PlainRows) rows(stored.merged(runs))).nextBlock(rows);
+        return ((PlainRows) rows(stored.merged(runs))).nextBlock(rows, Long.MAX_VALUE);
     }
 
     /**

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -66,6 +68,53 @@ class SmallHeapIT {
             }
             assertThat(drop.join().body()).doesNotContain("error");
             assertThat(cluster.query(1, "d", "SELECT count(v) FROM cpu").body()).contains(",300]");
+        }
+    }
+
+    @Test
+    void rowsOfThousandsOfFieldsAreMergedAndShown(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "192m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            String fields =
+                    IntStream.range(0, 2_000)
+                            .mapToObj(field -> "f" + field + "=1")
+                            .collect(Collectors.joining(","));
+            for (int from = 0; from < 12 * 1_000; from += 120) {
+                cluster.mustWrite(
+                        1,
+                        "d",
+                        "one",
+                        IntStream.range(from, from + 120)
+                                .mapToObj(row -> "m,h=" + row % 12 + " " + fields + " " + row)
+                                .collect(Collectors.joining("\n")));
+            }
+            for (String columns : List.of("*", "difference(*)")) {
+                String statement = "SELECT " + columns + " FROM m LIMIT 2 OFFSET 11990";
+                DevCluster.Reply reply = cluster.query(1, "d", statement);
+                assertThat(reply.json().at("/results/0/series/0/values")).as(statement).hasSize(2);
+            }
+        }
+    }
+
+    /** Nearly each point has other fields than all before it. */
+    @Test
+    void optionalFieldsDoNotFillTheHeap(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "192m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            Random random = new Random(1);
+            for (int from = 0; from < 400_000; from += 2_000) {
+                StringBuilder lines = new StringBuilder();
+                for (int row = from; row < from + 2_000; row++) {
+                    lines.append("m,h=").append(row % 20).append(" always=1");
+                    for (int field = 0; field < 40; field++) {
+                        lines.append(random.nextBoolean() ? ",f" + field + "=1" : "");
+                    }
+                    lines.append(' ').append(row).append('\n');
+                }
+                cluster.mustWrite(1, "d", "one", lines.toString());
+            }
+            assertThat(cluster.query(1, "d", "SELECT sum(always) FROM m").body())
+                    .contains(",400000]");
         }
     }
 

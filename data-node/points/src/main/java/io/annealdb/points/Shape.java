@@ -1,6 +1,7 @@
 package io.annealdb.points;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Which fields a row has: names with their types, sorted by name, then type. Rows of one shape lie
@@ -23,7 +24,7 @@ public record Shape(List<Column> columns) {
                     && name.equals(column.name);
         }
 
-        /** The same in every process, as no enum's is: blocks of a file lie in an order by it. */
+        /** The same in every process, as no enum's is. */
         @Override
         public int hashCode() {
             return 31 * name.hashCode() + type.ordinal();
@@ -40,6 +41,15 @@ public record Shape(List<Column> columns) {
                 throw new IllegalArgumentException("fields not sorted: " + columns);
             }
         }
+    }
+
+    /**
+     * The same out of columns that other shapes have, for shapes that are kept in large numbers.
+     *
+     * @param known each under itself; gets those that are new
+     */
+    public Shape sharing(Map<Column, Column> known) {
+        return new Shape(Each.map(columns, column -> known.computeIfAbsent(column, own -> own)));
     }
 
     public int size() {

@@ -51,8 +51,8 @@ public interface ShardView extends ShardContent, Closeable {
      * rows in order of time, then stamp; each value under its own winner's stamp, all types of a
      * field apart.
      *
-     * @param rowsMax the answer ends behind a point with which it has so many rows, or some
-     *     thousand more
+     * @param rowsMax the answer ends after a point with which it has so many rows, or some thousand
+     *     more; with fewer where they have many fields
      * @param textBytesMax or so many bytes of strings, or some MiB more
      */
     Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax);

@@ -53,8 +53,8 @@ public interface ReplicaSnapshot extends Closeable {
      * winner's stamp, all types of a field apart; rows in order of time, then stamp. Empty if there
      * is none.
      *
-     * @param rowsMax the answer may end behind a point with which it has so many rows, or some
-     *     thousand more
+     * @param rowsMax the answer may end after a point with which it has so many rows, or some
+     *     thousand more; with fewer where they have many fields
      * @param textBytesMax or so many bytes of strings, or some MiB more
      */
     Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax)

@@ -96,13 +96,18 @@ public final class BlockFileWriter implements Closeable {
      * @param id the node's own number of it, which the file does not tell
      */
     public void startSeries(SeriesKey key, int id) {
+        if (series != null
+                && !key.startsAs(series)
+                && !key.measurement().equals(series.measurement())) {
+            fragments.startMeasurement();
+        }
         series = key;
         seriesId = id;
         anyBlock = false;
         seriesHash = sum.hash().series(key);
     }
 
-    /** Adds rows, in order of time behind those before. */
+    /** Adds rows, in order of time after those before. */
     public void add(MergedRows rows) throws IOException {
         sum.add(grid, seriesHash, rows);
         fragments.start(rows);
@@ -110,14 +115,22 @@ public final class BlockFileWriter implements Closeable {
         while ((full = fragments.fill()) != null) {
             writeBlock(full);
         }
+        if (fragments.makeRoom()) {
+            writeFilled();
+        }
     }
 
     public void endSeries() throws IOException {
-        for (ShapeBuffer buffer : fragments.open()) {
+        writeFilled();
+    }
+
+    private void writeFilled() throws IOException {
+        for (ShapeBuffer buffer : fragments.filled()) {
             if (buffer.size > 0) {
                 writeBlock(buffer);
             }
         }
+        fragments.filled().clear();
     }
 
     private void writeBlock(ShapeBuffer rows) throws IOException {

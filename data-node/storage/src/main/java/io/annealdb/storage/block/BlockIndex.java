@@ -172,13 +172,14 @@ final class BlockIndex {
 
     private static Shape[] readShapes(SectionReader in) {
         Shape[] shapes = new Shape[in.readCount("shapes")];
+        Map<Shape.Column, Shape.Column> known = new HashMap<>();
         for (int number = 0; number < shapes.length; number++) {
             int columns = in.readCount("fields of a shape");
             List<Shape.Column> list = new ArrayList<>();
             for (int column = 0; column < columns; column++) {
                 list.add(new Shape.Column(in.readText(), FieldType.ofCode(in.next(1).readByte())));
             }
-            shapes[number] = list.isEmpty() ? null : new Shape(list);
+            shapes[number] = list.isEmpty() ? null : new Shape(list).sharing(known);
         }
         return shapes;
     }

@@ -1,23 +1,36 @@
 package io.annealdb.storage.block;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.merge.MergedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Sorts merged rows into buffers, one a shape: values of a row with one stamp are one fragment.
- * Rows that all have the same fields, each row under one stamp, are copied column by column.
+ * Rows that all have the same fields, each row under one stamp, are copied column by column. Rows
+ * of very many shapes are cut into {@link LaneGroups}.
  */
 final class FragmentSorter {
+    /** Of all buffers: there is one for each shape that the file has got. */
+    private static final long HEAP_BYTES_MAX = 16 << 20;
+
+    /**
+     * Of a measurement; beyond it a few rows get no new shape, but a block for each field. The
+     * shapes of a file stay on the heap while it is open.
+     */
+    private static final int SHAPES_MAX = 1_024;
+
     private final int rowsPerBlock;
     private final StampNumbers stamps;
     private final Map<Shape, ShapeBuffer> buffers = new HashMap<>();
+    private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
+    private final List<ShapeBuffer> filled =
+            new ArrayList<>(); // one may stand there again after each of its blocks
     private final Map<BitSet, ShapeBuffer> byLanes = new HashMap<>();
     private final BitSet picked = new BitSet();
     private Shape.Column[] lanes;
@@ -25,8 +38,12 @@ final class FragmentSorter {
     private int row;
     private ShapeBuffer uniform;
     private int[] uniformStamps;
+    private List<BitSet> groups; // null unless the piece is cut into them
+    private int group;
     private int[] done = new int[8]; // stamps of the row's fragments that are written
     private int doneCount;
+    private long heapBytes;
+    private int shapesBefore; // the measurement
 
     FragmentSorter(int rowsPerBlock, StampNumbers stamps) {
         this.rowsPerBlock = rowsPerBlock;
@@ -42,10 +59,34 @@ final class FragmentSorter {
         rows = piece;
         row = 0;
         doneCount = 0;
-        uniform = uniformBuffer();
+        boolean alike = pickUniform();
+        if (isCrowded() && LaneGroups.isShort(piece) && !(alike && isPickedKnown())) {
+            uniform = null;
+            groups = LaneGroups.apart(piece);
+        } else {
+            uniform = alike ? bufferOfPicked() : null;
+            groups = !alike && LaneGroups.areNeeded(piece) ? LaneGroups.of(piece) : null;
+        }
+        group = 0;
     }
 
-    private ShapeBuffer uniformBuffer() {
+    /** The series that follow are of another measurement. */
+    void startMeasurement() {
+        shapesBefore = shapeNumbers.size();
+    }
+
+    private boolean isCrowded() {
+        return shapeNumbers.size() - shapesBefore > SHAPES_MAX;
+    }
+
+    private boolean isPickedKnown() {
+        return byLanes.containsKey(picked) || shapeNumbers.containsKey(shapeOfPicked());
+    }
+
+    /**
+     * Picks the lanes that have values; false unless all rows have all of them, under one stamp.
+     */
+    private boolean pickUniform() {
         picked.clear();
         uniformStamps = null;
         for (int lane = 0; lane < lanes.length; lane++) {
@@ -56,14 +97,14 @@ final class FragmentSorter {
             int[] stampOf = rows.stampOf(lane);
             if (present != rows.size()
                     || uniformStamps != null && !equal(uniformStamps, stampOf, rows.size())) {
-                return null;
+                return false;
             }
             if (uniformStamps == null) {
                 uniformStamps = stampOf;
             }
             picked.set(lane);
         }
-        return bufferOfPicked();
+        return true;
     }
 
     private static boolean equal(int[] a, int[] b, int size) {
@@ -73,20 +114,58 @@ final class FragmentSorter {
     private ShapeBuffer bufferOfPicked() {
         ShapeBuffer known = byLanes.get(picked);
         if (known == null) {
-            List<Shape.Column> columns = new ArrayList<>();
-            picked.stream().forEach(lane -> columns.add(lanes[lane]));
-            known =
-                    buffers.computeIfAbsent(
-                            new Shape(columns),
-                            shape -> new ShapeBuffer(shape, buffers.size(), rowsPerBlock));
+            known = buffers.computeIfAbsent(shapeOfPicked(), this::newBuffer);
             byLanes.put((BitSet) picked.clone(), known);
         }
         return known;
     }
 
+    private Shape shapeOfPicked() {
+        List<Shape.Column> columns = new ArrayList<>();
+        picked.stream().forEach(lane -> columns.add(lanes[lane]));
+        return new Shape(columns);
+    }
+
+    private ShapeBuffer newBuffer(Shape shape) {
+        shapeNumbers.putIfAbsent(shape, shapeNumbers.size());
+        ShapeBuffer buffer = new ShapeBuffer(shape, shapeNumbers.get(shape), rowsPerBlock);
+        heapBytes += buffer.heapBytes();
+        return buffer;
+    }
+
+    private void reserve(ShapeBuffer buffer, int more) {
+        if (buffer.size == 0) {
+            filled.add(buffer);
+        }
+        heapBytes -= buffer.heapBytes();
+        buffer.reserve(more);
+        heapBytes += buffer.heapBytes();
+    }
+
     /** Goes on until a buffer is full, which the caller empties, or the piece is done: null. */
     ShapeBuffer fill() {
-        return uniform != null ? fillUniform() : fillRows();
+        if (uniform != null) {
+            return fillUniform();
+        }
+        return groups != null ? fillGroups() : fillRows();
+    }
+
+    private ShapeBuffer fillGroups() {
+        for (; group < groups.size(); group++, row = 0) {
+            picked.clear();
+            picked.or(groups.get(group));
+            ShapeBuffer to = bufferOfPicked();
+            int[] stampOf = rows.stampOf(picked.nextSetBit(0));
+            for (; row < rows.size(); row++) {
+                if (stampOf[row] >= 0) {
+                    if (to.isFull()) {
+                        return to;
+                    }
+                    addFragment(to, stampOf[row]);
+                }
+            }
+        }
+        return null;
     }
 
     private ShapeBuffer fillUniform() {
@@ -102,7 +181,7 @@ final class FragmentSorter {
     }
 
     private void copy(int count) {
-        uniform.reserve(count);
+        reserve(uniform, count);
         int to = uniform.size;
         System.arraycopy(rows.times(), row, uniform.times, to, count);
         for (int i = 0; i < count; i++) {
@@ -162,7 +241,7 @@ final class FragmentSorter {
     }
 
     private boolean sameStamp(int a, int b) {
-        return a == b || rows.stamps().compare(a, rows.stamps(), b) == 0;
+        return LaneGroups.same(rows.stamps(), a, b);
     }
 
     private boolean isDone(int stamp) {
@@ -182,7 +261,7 @@ final class FragmentSorter {
     }
 
     private void addFragment(ShapeBuffer to, int stamp) {
-        to.reserve(1);
+        reserve(to, 1);
         int at = to.size++;
         to.times[at] = rows.time(row);
         to.stamps[at] = stamps.of(rows.stamps().hlc(stamp), rows.stamps().rest(stamp));
@@ -198,8 +277,23 @@ final class FragmentSorter {
         }
     }
 
-    /** All buffers; those with rows are to be written at the end of a series. */
-    Collection<ShapeBuffer> open() {
-        return buffers.values();
+    /**
+     * Between pieces: drops empty buffers where all take too much.
+     *
+     * @return whether the others are to be written, although they are not full
+     */
+    boolean makeRoom() {
+        if (heapBytes <= HEAP_BYTES_MAX) {
+            return false;
+        }
+        byLanes.clear();
+        buffers.values().removeIf(buffer -> buffer.size == 0);
+        heapBytes = Each.sum(buffers.values(), ShapeBuffer::heapBytes);
+        return heapBytes > HEAP_BYTES_MAX / 2;
+    }
+
+    /** The buffers that have rows, and perhaps others; the caller empties them and the list. */
+    List<ShapeBuffer> filled() {
+        return filled;
     }
 }

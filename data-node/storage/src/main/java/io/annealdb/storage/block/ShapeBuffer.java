@@ -6,7 +6,12 @@ import java.util.Arrays;
 
 /** Rows of one series and shape on their way into a block, in order of time. */
 final class ShapeBuffer {
-    private static final int FIRST_ROWS = 32;
+    private static final int FIRST_ROWS = 4;
+
+    /** A block is decoded whole: so one of many fields has fewer rows, down to the next. */
+    private static final int VALUES_MAX = 1 << 19;
+
+    private static final int WIDE_ROWS_MIN = 32;
 
     /** A block ends behind the row with which its strings reach so many bytes, or an MiB more. */
     private static final long TEXT_BYTES_MAX = 1 << 20;
@@ -27,9 +32,9 @@ final class ShapeBuffer {
     private long textBytes;
     private final int rowsMax;
 
-    ShapeBuffer(Shape shape, int shapeNumber, int rowsMax) {
+    ShapeBuffer(Shape shape, int shapeNumber, int rowsPerBlock) {
+        this.rowsMax = Math.min(rowsPerBlock, Math.max(WIDE_ROWS_MIN, VALUES_MAX / shape.size()));
         int capacity = Math.min(rowsMax, FIRST_ROWS);
-        this.rowsMax = rowsMax;
         this.shape = shape;
         this.shapeNumber = shapeNumber;
         this.times = new long[capacity];
@@ -41,6 +46,11 @@ final class ShapeBuffer {
                 texts[column] = new byte[capacity][];
             }
         }
+    }
+
+    /** What its arrays take, about. */
+    long heapBytes() {
+        return (long) Long.BYTES * (times.length + 2) * (columns.length + 2);
     }
 
     boolean isFull() {

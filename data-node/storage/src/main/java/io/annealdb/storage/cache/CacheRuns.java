@@ -1,16 +1,18 @@
 package io.annealdb.storage.cache;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Shape.Column;
 import io.annealdb.storage.merge.Lane;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.StampTable;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The rows that a cache holds of one series below a mark and behind another, in order of time. */
 public final class CacheRuns {
@@ -19,7 +21,7 @@ public final class CacheRuns {
     private final int first;
     private final boolean unique;
     private final long lastPlace;
-    private int[] shapeNumbers;
+    private Map<Integer, long[]> byShape; // null until it is needed
 
     private CacheRuns(RowCache cache, long[] places, int first, boolean unique, long lastPlace) {
         this.cache = cache;
@@ -226,70 +228,51 @@ public final class CacheRuns {
 
     /** Shapes that occur. */
     public Collection<Shape> shapes() {
-        List<Shape> found = new ArrayList<>();
-        for (int number : shapeNumbers()) {
-            found.add(cache.shape(number));
-        }
-        return found;
+        return Each.map(byShape().keySet(), cache::shape);
     }
 
-    /** Numbers of the shapes that occur, mostly one. */
-    private int[] shapeNumbers() {
-        if (shapeNumbers == null) {
-            shapeNumbers = distinctShapes(cache, places, first);
+    /** The places of the rows by the number of their shape; mostly there is one. */
+    private Map<Integer, long[]> byShape() {
+        if (byShape == null) {
+            byShape = isEmpty() ? Map.of() : split();
         }
-        return shapeNumbers;
+        return byShape;
     }
 
-    private static int[] distinctShapes(RowCache cache, long[] places, int first) {
-        int[] found = new int[1];
-        int count = 0;
-        int last = -1;
-        for (int i = first; i < places.length; i++) {
-            int number = cache.shapeNumber(places[i]);
-            if (number == last) {
-                continue;
-            }
-            last = number;
-            int at = 0;
-            while (at < count && found[at] != number) {
-                at++;
-            }
-            if (at == count) {
-                found = Arrays.copyOf(found, count + 1);
-                found[count++] = number;
-            }
+    private Map<Integer, long[]> split() {
+        int shape = cache.shapeNumber(places[first]);
+        int end = first + 1;
+        while (end < places.length && cache.shapeNumber(places[end]) == shape) {
+            end++;
         }
-        return Arrays.copyOf(found, count);
+        if (end == places.length) {
+            return Map.of(shape, first == 0 ? places : Arrays.copyOfRange(places, first, end));
+        }
+        long[] sorted = new long[rows()]; // the shape above, the row below
+        Arrays.setAll(
+                sorted, row -> (long) cache.shapeNumber(places[first + row]) << Integer.SIZE | row);
+        Arrays.sort(sorted);
+        Map<Integer, long[]> split = new LinkedHashMap<>();
+        for (int from = 0, to = 0; from < sorted.length; from = to) {
+            long number = sorted[from] >>> Integer.SIZE;
+            while (to < sorted.length && sorted[to] >>> Integer.SIZE == number) {
+                to++;
+            }
+            long[] ofShape = Arrays.copyOfRange(sorted, from, to);
+            Arrays.setAll(ofShape, row -> places[first + (int) ofShape[row]]);
+            split.put((int) number, ofShape);
+        }
+        return split;
     }
 
     /** A run for each shape that feeds one of the lanes. */
     public void addRuns(Column[] lanes, LaneColumns known, List<Run> to) {
-        for (int number : shapeNumbers()) {
-            int[] columns = known.of(lanes, cache.shape(number));
+        for (Map.Entry<Integer, long[]> rows : byShape().entrySet()) {
+            Shape shape = cache.shape(rows.getKey());
+            int[] columns = known.of(lanes, shape);
             if (Lane.feeds(columns)) {
-                to.add(run(number, columns));
+                to.add(new CacheRun(cache, shape, columns, rows.getValue(), unique));
             }
         }
-    }
-
-    private Run run(int shapeNumber, int[] columns) {
-        long[] picked = places;
-        if (shapeNumbers.length > 1) {
-            picked = ofShape(cache, Arrays.copyOfRange(places, first, places.length), shapeNumber);
-        } else if (first > 0) {
-            picked = Arrays.copyOfRange(places, first, places.length);
-        }
-        return new CacheRun(cache, cache.shape(shapeNumber), columns, picked, unique);
-    }
-
-    private static long[] ofShape(RowCache cache, long[] places, int shapeNumber) {
-        int count = 0;
-        for (long place : places) {
-            if (cache.shapeNumber(place) == shapeNumber) {
-                places[count++] = place;
-            }
-        }
-        return Arrays.copyOf(places, count);
     }
 }

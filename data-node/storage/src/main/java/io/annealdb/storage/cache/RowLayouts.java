@@ -10,7 +10,11 @@ import java.util.Map;
  * thread at a time adds; any may read those of the rows that it sees.
  */
 final class RowLayouts {
+    /** With its entry here, without its columns: rows with optional fields each have their own. */
+    private static final int SHAPE_BYTES = 100;
+
     private final Map<Shape, RowLayout> widest = new HashMap<>();
+    private final Map<Shape.Column, Shape.Column> columns = new HashMap<>();
     private volatile RowLayout[] byNumber = new RowLayout[2];
     private int count;
     private long heapBytes;
@@ -18,7 +22,11 @@ final class RowLayouts {
     /** For the next row of a shape. */
     RowLayout of(Shape shape) {
         RowLayout known = widest.get(shape);
-        return known != null ? known : add(RowLayout.narrowest(count, shape));
+        if (known != null) {
+            return known;
+        }
+        heapBytes += SHAPE_BYTES + (long) Integer.BYTES * shape.size();
+        return add(RowLayout.narrowest(count, shape.sharing(columns)));
     }
 
     /** For a row that does not fit into a layout, and those of its shape that follow. */

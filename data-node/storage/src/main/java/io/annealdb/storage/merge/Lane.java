@@ -1,8 +1,11 @@
 package io.annealdb.storage.merge;
 
 import io.annealdb.points.Shape;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.TreeSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 
 /** What a merge keeps apart: columns, each a field with one type, in the order of a shape. */
 public final class Lane {
@@ -10,11 +13,13 @@ public final class Lane {
 
     /** The columns of all shapes, sorted, each once. */
     public static Shape.Column[] union(Collection<Shape> shapes) {
-        TreeSet<Shape.Column> all = new TreeSet<>();
+        Set<Shape.Column> all = new HashSet<>();
         for (Shape shape : shapes) {
             all.addAll(shape.columns());
         }
-        return all.toArray(Shape.Column[]::new);
+        Shape.Column[] lanes = all.toArray(Shape.Column[]::new);
+        Arrays.sort(lanes);
+        return lanes;
     }
 
     /** For each lane the column of the shape that feeds it, -1 if none does. */
@@ -24,8 +29,9 @@ public final class Lane {
         for (int lane = 0; lane < lanes.length; lane++) {
             // Both are mostly in one order: then the first look finds it.
             boolean there = next < shape.size() && shape.columns().get(next).equals(lanes[lane]);
-            columns[lane] = there ? next : shape.columns().indexOf(lanes[lane]);
-            next = columns[lane] + 1;
+            int found = there ? next : Collections.binarySearch(shape.columns(), lanes[lane]);
+            columns[lane] = Math.max(-1, found);
+            next = found < 0 ? -found - 1 : found + 1;
         }
         return columns;
     }

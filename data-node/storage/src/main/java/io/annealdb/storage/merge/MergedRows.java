@@ -15,11 +15,16 @@ public final class MergedRows {
     /** A piece ends behind the row with which its strings reach so many bytes. */
     static final long TEXT_BYTES_MAX = 1 << 20;
 
+    /** Of a piece with many lanes, which has fewer rows. */
+    private static final int VALUES_MAX = 1 << 17;
+
+    private static final int FIRST_ROWS = 64;
     private static final int ABSENT = -1;
 
     Shape.Column[] lanes = new Shape.Column[0];
     int size;
-    long[] times = new long[64];
+    int rowsMax = ROWS_MAX;
+    long[] times = new long[FIRST_ROWS];
     long[][] bits = new long[0][];
     int[][] stampOf = new int[0][];
     int[] present = new int[0];
@@ -29,6 +34,15 @@ public final class MergedRows {
     long textBytes;
 
     void start(Shape.Column[] newLanes) {
+        rowsMax = Math.min(ROWS_MAX, 1 + VALUES_MAX / Math.max(1, newLanes.length));
+        // Arrays are kept from series to series, unless they would be both long and many.
+        if (times.length > rowsMax
+                || (long) bits.length * rowsMax > 4L * VALUES_MAX
+                        && bits.length > newLanes.length) {
+            times = new long[Math.min(FIRST_ROWS, rowsMax)];
+            bits = new long[0][];
+            stampOf = new int[0][];
+        }
         if (bits.length < newLanes.length) {
             int had = bits.length;
             bits = Arrays.copyOf(bits, newLanes.length);
@@ -55,7 +69,7 @@ public final class MergedRows {
     void reserve(int more) {
         int needed = size + more;
         if (needed > times.length) {
-            int capacity = Math.min(ROWS_MAX, Math.max(needed, 2 * times.length));
+            int capacity = Math.min(rowsMax, Math.max(needed, 2 * times.length));
             times = Arrays.copyOf(times, capacity);
             for (int lane = 0; lane < bits.length; lane++) {
                 bits[lane] = Arrays.copyOf(bits[lane], capacity);

@@ -28,6 +28,7 @@ public abstract class Run {
     protected boolean unique = true;
 
     int at;
+    private int[] fedLanes; // null until they are asked for
 
     /** How many rows of a loaded run are not after the range: no other value is decoded. */
     private int decoded;
@@ -126,7 +127,22 @@ public abstract class Run {
         }
     }
 
-    /** The same, but for the lanes: {@link #values} loads those that are asked for. */
+    /** The lanes in which an open run has values, ascending. */
+    final int[] fedLanes() {
+        if (fedLanes == null) {
+            int[] found = new int[bits.length];
+            int count = 0;
+            for (int lane = 0; lane < bits.length; lane++) {
+                if (bits[lane] != null) {
+                    found[count++] = lane;
+                }
+            }
+            fedLanes = Arrays.copyOf(found, count);
+        }
+        return fedLanes;
+    }
+
+    /** As {@link #open}, but for the lanes: {@link #values} loads those that are asked for. */
     final void openTimes(boolean ascending, boolean withStamps, long from, long to) {
         load(from <= minTime && maxTime <= to);
         if (withStamps) {

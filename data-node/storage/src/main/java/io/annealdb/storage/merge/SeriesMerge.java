@@ -127,7 +127,7 @@ public final class SeriesMerge {
      */
     public boolean next(long rowsMax) {
         out.clear();
-        long enough = Math.min(MergedRows.ROWS_MAX, rowsMax);
+        long enough = Math.min(out.rowsMax, rowsMax);
         while (out.size < enough
                 && out.textBytes < MergedRows.TEXT_BYTES_MAX
                 && (!active.isEmpty() || activateNext())) {
@@ -241,7 +241,7 @@ public final class SeriesMerge {
         if (nextPending < pending.size()) {
             until = run.lowerBound(run.at, pending.get(nextPending).firstKey(ascending));
         }
-        int count = fitting(run, Math.min(until - run.at, MergedRows.ROWS_MAX - out.size));
+        int count = fitting(run, Math.min(until - run.at, out.rowsMax - out.size));
         out.reserve(count);
         copyKeys(run.keys, run.at, out.times, out.size, count, ascending);
         int[] stampNumbers = null;
@@ -364,14 +364,10 @@ public final class SeriesMerge {
             }
             stamp = out.stamps.add(hlc, rest);
         }
-        boolean any = false;
-        for (int lane = 0; lane < out.lanes.length; lane++) {
-            if (run.bits[lane] != null) {
-                any = true;
-                challenge(run, lane, row, stamp);
-            }
+        for (int lane : run.fedLanes()) {
+            challenge(run, lane, row, stamp);
         }
-        return any;
+        return run.fedLanes().length > 0;
     }
 
     private boolean hidden(long time, long hlc, long rest) {

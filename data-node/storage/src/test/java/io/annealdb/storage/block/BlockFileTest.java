@@ -136,7 +136,7 @@ class BlockFileTest {
         assertThat(fixture.disk.contentOf(fixture.blockFiles().get(0))).isEqualTo(goldenBytes());
     }
 
-    private static BlockFile.Observer silent() {
+    static BlockFile.Observer silent() {
         return new BlockFile.Observer() {
             @Override
             public void blockRead() {}

@@ -40,6 +40,9 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
 public final class LocalView extends IndexedNames implements ShardView {
+    /** A page of versions has fewer rows than are asked for where they are wider. */
+    private static final int VALUES_A_ROW = 32;
+
     /** Fewer series than this are not worth a thread of their own. */
     private static final int PART_SERIES_MIN = 32;
 
@@ -426,7 +429,12 @@ public final class LocalView extends IndexedNames implements ShardView {
         int id = index.find(series);
         if (id >= 0) {
             probe().startAll(series, id, SeriesReader.Wanted.versions(first, last));
-            while (out.size() < rowsMax && out.textBytes() < textBytesMax && probe.next()) {
+            long valuesLeft = (long) rowsMax * VALUES_A_ROW;
+            while (out.size() < rowsMax
+                    && valuesLeft > 0
+                    && out.textBytes() < textBytesMax
+                    && probe.next()) {
+                valuesLeft -= (long) probe.rows().size() * probe.rows().lanes().length;
                 addVersions(series, probe.rows(), out);
             }
         }

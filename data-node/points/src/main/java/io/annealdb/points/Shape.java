@@ -1,5 +1,6 @@
 package io.annealdb.points;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -54,6 +55,11 @@ public record Shape(List<Column> columns) {
 
     public int size() {
         return columns.size();
+    }
+
+    /** Where it has a column; negative if it has no such. */
+    public int indexOf(Column column) {
+        return Collections.binarySearch(columns, column);
     }
 
     public String name(int column) {

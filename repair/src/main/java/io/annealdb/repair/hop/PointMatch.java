@@ -50,7 +50,7 @@ final class PointMatch {
         if (ours.equals(theirs)) {
             return PointClass.REST;
         }
-        long shared = theirs.columns().stream().filter(ours.columns()::contains).count();
+        long shared = theirs.columns().stream().filter(column -> ours.indexOf(column) >= 0).count();
         if (shared == theirs.size()) {
             return PointClass.REST;
         }
@@ -192,9 +192,10 @@ final class PointMatch {
     private int[] shared(int point) {
         int mine = ownPoint[point];
         Shape shape = theirs.shapes()[point];
+        boolean same = own.keys().shapes()[mine].equals(shape);
         return IntStream.range(0, own.fieldCount(mine))
                 .map(field -> own.ordinal(mine, field))
-                .filter(ordinal -> shape.columns().contains(own.column(ordinal)))
+                .filter(ordinal -> same || shape.indexOf(own.column(ordinal)) >= 0)
                 .toArray();
     }
 
@@ -211,7 +212,7 @@ final class PointMatch {
             LeafAnswer.ValueVersion version,
             List<Delete> hiding,
             int salt) {
-        int field = own.keys().shapes()[point].columns().indexOf(column);
+        int field = own.keys().shapes()[point].indexOf(column);
         if (field < 0 || hides(hiding, own.keys().times()[point], version.stamp())) {
             return;
         }

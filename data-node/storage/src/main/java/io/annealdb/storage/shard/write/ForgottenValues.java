@@ -95,14 +95,14 @@ final class ForgottenValues {
         return places;
     }
 
+    /** The lanes of a merge of files are sorted. */
     private static void mark(
             Shape.Column column, Stamp stamp, MergedRows piece, int at, BitSet places) {
-        for (int lane = 0; lane < piece.lanes().length; lane++) {
-            if (piece.has(lane, at)
-                    && piece.lanes()[lane].equals(column)
-                    && piece.stamps().get(piece.stampOf(lane)[at]).equals(stamp)) {
-                places.set(lane * MergedRows.ROWS_MAX + at);
-            }
+        int lane = Arrays.binarySearch(piece.lanes(), column);
+        if (lane >= 0
+                && piece.has(lane, at)
+                && piece.stamps().get(piece.stampOf(lane)[at]).equals(stamp)) {
+            places.set(lane * MergedRows.ROWS_MAX + at);
         }
     }
 }

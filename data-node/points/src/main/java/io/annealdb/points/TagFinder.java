@@ -203,6 +203,7 @@ public final class TagFinder {
     }
 
     private String text(byte[] key, int tag) {
-        return new String(key, begin(tag), end(tag) - begin(tag), StandardCharsets.UTF_8);
+        int length = end(tag) - begin(tag);
+        return length == 0 ? "" : new String(key, begin(tag), length, StandardCharsets.UTF_8);
     }
 }

@@ -15,34 +15,29 @@ import java.util.stream.IntStream;
  * The order in which rows of several series follow one another: by time. Rows of one time are told
  * apart as in InfluxDB, by the columns that a statement shows, in order of their names, until one
  * is no text: what then decides it leaves open, and here is the series' key. All of it is reversed
- * where time descends.
+ * where time descends. For one thread.
  */
 public final class RowOrder {
     private static final byte[] MISSING = {};
 
     private final boolean ascending;
-    private final BoundSelect bound;
     private final List<Text> texts;
 
-    /**
-     * Of {@link #texts} those before the first field: in all rows of a series they are the same.
-     */
+    /** Of {@link #texts} the tags before the first field: the same in all rows of a series. */
     private final List<Text> ofSeries;
 
+    /** Columns of texts. */
+    private sealed interface Text permits Field, Tags {
+        int compare(SeriesCursor one, SeriesCursor other);
+    }
+
     /**
-     * A column of texts.
-     *
-     * @param place among the columns of the statement
-     * @param field which of a run's columns it is; -1 for a tag
+     * @param field which of a run's columns it is
      */
-    private record Text(int place, int field) {
-        int compare(SeriesCursor one, SeriesCursor other, BoundSelect bound) {
-            if (field >= 0) {
-                return Arrays.compareUnsigned(value(one), value(other));
-            }
-            String tag = one.tags(bound)[place];
-            String otherTag = other.tags(bound)[place];
-            return (tag == null ? "" : tag).compareTo(otherTag == null ? "" : otherTag);
+    private record Field(int field) implements Text {
+        @Override
+        public int compare(SeriesCursor one, SeriesCursor other) {
+            return Arrays.compareUnsigned(value(one), value(other));
         }
 
         private byte[] value(SeriesCursor at) {
@@ -51,32 +46,53 @@ public final class RowOrder {
         }
     }
 
-    private RowOrder(boolean ascending, BoundSelect bound, List<Text> texts) {
+    /** Tags that follow one another. */
+    private record Tags(TagOrder order) implements Text {
+        @Override
+        public int compare(SeriesCursor one, SeriesCursor other) {
+            return one.sortKey(order).compareTo(other.sortKey(order));
+        }
+    }
+
+    private RowOrder(boolean ascending, List<Text> texts) {
         this.ascending = ascending;
-        this.bound = bound;
         this.texts = texts;
-        this.ofSeries = texts.stream().takeWhile(text -> text.field < 0).toList();
+        this.ofSeries = texts.stream().takeWhile(Tags.class::isInstance).toList();
     }
 
     /** Where no column decides, but time and the series' keys alone. */
     public static RowOrder byTime(boolean ascending) {
-        return new RowOrder(ascending, null, List.of());
+        return new RowOrder(ascending, List.of());
     }
 
     /** The order of what a statement shows as it is stored. */
     public static RowOrder of(BoundSelect bound) {
         List<ColumnRef> columns = bound.columns();
         List<Text> texts = new ArrayList<>();
+        List<String> tags = new ArrayList<>();
         for (int place :
                 IntStream.range(0, columns.size()).boxed().sorted(byName(columns)).toList()) {
             ColumnRef column = columns.get(place);
             if (!column.isText()) {
                 break;
             }
-            int field = Each.count(columns.subList(0, place), ColumnRef::field);
-            texts.add(new Text(place, column.tag() ? -1 : field));
+            if (column.tag()) {
+                tags.add(column.name());
+            } else {
+                moveTags(tags, texts);
+                texts.add(new Field(Each.count(columns.subList(0, place), ColumnRef::field)));
+            }
         }
-        return new RowOrder(bound.select().ascending(), bound, List.copyOf(texts));
+        moveTags(tags, texts);
+        return new RowOrder(bound.select().ascending(), List.copyOf(texts));
+    }
+
+    private static void moveTags(List<String> tags, List<Text> texts) {
+        if (!tags.isEmpty()) {
+            int before = Each.count(texts, Tags.class::isInstance);
+            texts.add(new Tags(new TagOrder(tags, before)));
+            tags.clear();
+        }
     }
 
     private static Comparator<Integer> byName(List<ColumnRef> columns) {
@@ -85,10 +101,10 @@ public final class RowOrder {
 
     /** The tags that decide between rows of one time before keys do; empty if a field does too. */
     Optional<List<String>> tags() {
-        return texts.size() > ofSeries.size()
-                ? Optional.empty()
-                : Optional.of(
-                        texts.stream().map(tag -> bound.columns().get(tag.place).name()).toList());
+        if (texts.size() > ofSeries.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(texts.isEmpty() ? List.of() : ((Tags) texts.get(0)).order().names());
     }
 
     boolean ascending() {
@@ -148,7 +164,7 @@ public final class RowOrder {
     private int compare(List<Text> by, SeriesCursor one, SeriesCursor other) {
         int order = 0;
         for (int i = 0; order == 0 && i < by.size(); i++) {
-            order = by.get(i).compare(one, other, bound);
+            order = by.get(i).compare(one, other);
         }
         return order;
     }

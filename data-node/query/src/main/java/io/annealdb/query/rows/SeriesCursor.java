@@ -1,20 +1,25 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
-import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.ColumnRef;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.function.Function;
 
 /** A place in the rows of one series in one shard; advances in order of time. */
 public final class SeriesCursor {
+    private static final int KEPT_COLUMNS_MAX = 64;
+    private static final String[] NO_KEYS = {};
+
     private final Iterator<SeriesColumns> runs;
     private final int place;
     private SeriesColumns run;
     private int row;
     private int number;
     private String[] tags;
+    private String[] sortKeys = NO_KEYS;
     private StoredRun shown;
 
     /**
@@ -57,22 +62,23 @@ public final class SeriesCursor {
         number = place;
     }
 
-    /** What a statement shows of the series' tags, column by column; looked up once. */
-    public String[] tags(BoundSelect bound) {
-        if (tags == null) {
-            String[] keys = new String[bound.columns().size()];
-            for (int i = 0; i < keys.length; i++) {
-                ColumnRef column = bound.columns().get(i);
-                keys[i] = column.tag() ? column.name() : null;
-            }
-            tags = run.series().tags(keys);
-            for (int i = 0; i < tags.length; i++) {
-                if (keys[i] != null && tags[i].isEmpty()) {
-                    tags[i] = bound.missingTag();
-                }
-            }
+    /** Of its series; made once. */
+    String sortKey(TagOrder order) {
+        int at = order.number();
+        if (at >= sortKeys.length) {
+            sortKeys = Arrays.copyOf(sortKeys, at + 1);
         }
-        return tags;
+        if (sortKeys[at] == null) {
+            sortKeys[at] = order.sortKey(run.series());
+        }
+        return sortKeys[at];
+    }
+
+    /** What a statement shows of the series' tags, column by column; kept unless these are many. */
+    public String[] tags(Function<SeriesKey, String[]> lookUp) {
+        String[] found = tags == null ? lookUp.apply(run.series()) : tags;
+        tags = found.length <= KEPT_COLUMNS_MAX ? found : null;
+        return found;
     }
 
     /** What an answer shows of the run that the row stands in; made once. */

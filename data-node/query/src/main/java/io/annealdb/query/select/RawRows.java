@@ -1,5 +1,7 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TagFinder;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BoundSelect;
@@ -7,8 +9,10 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.function.Function;
 
 /** The rows of one group as they are stored, in order of time, LIMIT and OFFSET applied. */
 final class RawRows implements Iterator<Object[]> {
@@ -16,6 +20,8 @@ final class RawRows implements Iterator<Object[]> {
     private final OrderedRows rows;
     private final Object[] row;
     private final long rowsMax;
+    private final Function<SeriesKey, String[]> lookUp = this::tags;
+    private TagFinder finder; // null until it is needed
     private long given;
 
     RawRows(BoundSelect bound, OrderedRows rows) {
@@ -58,14 +64,28 @@ final class RawRows implements Iterator<Object[]> {
         return OutputRows.of(bound, time, row);
     }
 
-    /** Goes on behind the next row. */
+    /** Goes on after the next row. */
     void pass() {
         given++;
         rows.advance();
     }
 
+    /** Column by column; null for a field. */
+    private String[] tags(SeriesKey series) {
+        if (finder == null) {
+            finder =
+                    new TagFinder(
+                            bound.columns().stream()
+                                    .map(column -> column.tag() ? column.name() : null)
+                                    .toArray(String[]::new));
+        }
+        String[] tags = finder.values(series);
+        Arrays.setAll(tags, i -> "".equals(tags[i]) ? bound.missingTag() : tags[i]);
+        return tags;
+    }
+
     private void take(SeriesCursor at) {
-        Object[] tags = at.tags(bound);
+        Object[] tags = at.tags(lookUp);
         int column = 0;
         for (int i = 0; i < row.length; i++) {
             ColumnRef ref = bound.columns().get(i);

@@ -17,6 +17,9 @@ final class JsonRows {
     /** Series whose tags are kept as text: a few MB. */
     private static final int KEPT_SERIES_MAX = 1 << 14;
 
+    /** Of all those series together. */
+    private static final int KEPT_COLUMNS_MAX = 1 << 19;
+
     private final TextBuffer out = new TextBuffer(1 << 12);
 
     /** By the number of the series. */
@@ -100,7 +103,8 @@ final class JsonRows {
 
     private RowFrame frame(StoredRun run) {
         int number = run.number();
-        if (number >= KEPT_SERIES_MAX) {
+        if (number >= KEPT_SERIES_MAX
+                || (long) number * run.columns().tags().length > KEPT_COLUMNS_MAX) {
             take(run, frame);
             return frame;
         }

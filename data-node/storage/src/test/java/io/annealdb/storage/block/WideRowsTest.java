@@ -6,6 +6,7 @@ import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.ShardView;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.ShardReads;
 import io.annealdb.storage.testing.TestOptions;
@@ -117,5 +118,9 @@ class WideRowsTest {
         assertThat(IntStream.range(0, file.blockCount()).map(file::rows))
                 .containsExactly(70, 64, 6, 70);
         assertThat(file.summary().values()).isEqualTo(70 * (2 + 8_192 + 2));
+        try (ShardView view = fixture.shard.view()) {
+            Rows page = view.versions(SeriesKey.ofCanonical("b"), 0, 69, 1_024, Long.MAX_VALUE);
+            assertThat(page.size()).as("and so are pages of a repair").isBetween(1, 32);
+        }
     }
 }

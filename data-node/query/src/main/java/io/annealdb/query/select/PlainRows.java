@@ -1,11 +1,13 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.FieldType;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRows;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
+import java.util.Arrays;
 
 /** The rows of one group where each column of the answer is a field or a tag as it is stored. */
 final class PlainRows implements StoredRows {
@@ -15,6 +17,7 @@ final class PlainRows implements StoredRows {
     private static final int VALUE_BYTES = 16;
 
     private final long rowBytes; // beside its strings
+    private final boolean hasTexts;
     private final StoredColumns columns;
     private final RawRows rows;
     private final OrderedRows merged;
@@ -24,6 +27,7 @@ final class PlainRows implements StoredRows {
      */
     PlainRows(StoredColumns columns, RawRows rows, OrderedRows merged) {
         this.rowBytes = (long) VALUE_BYTES * columns.tags().length;
+        this.hasTexts = Arrays.asList(columns.types()).contains(FieldType.STRING);
         this.columns = columns;
         this.rows = rows;
         this.merged = merged;
@@ -55,7 +59,7 @@ final class PlainRows implements StoredRows {
         for (long bytes = 0; size < wanted && bytes < bytesMax && rows.hasNext(); ) {
             SeriesCursor head = merged.head();
             runs[size] = head.shown(columns);
-            bytes += rowBytes + textBytes(runs[size], head.row());
+            bytes += hasTexts ? rowBytes + textBytes(runs[size], head.row()) : rowBytes;
             at[size++] = head.row();
             rows.pass();
         }

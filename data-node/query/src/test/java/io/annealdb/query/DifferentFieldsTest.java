@@ -117,6 +117,15 @@ class DifferentFieldsTest {
     }
 
     @Test
+    void theMeasurementThatIsWrittenIsReadBeforeAnyRowIsGiven() {
+        write(30, 20);
+        assertThat(Answer.of(cluster, "SELECT count(*) INTO m020 FROM /.*/").lines()).hasSize(30);
+        assertThat(cluster.totals())
+                .as("once each shard")
+                .isEqualTo(cluster.open("db", null, 0, 9_000).size());
+    }
+
+    @Test
     void requestsDoNotGrowWithTheMeasurements() {
         for (int m = 0; m < 400; m++) {
             for (int f = 0; f < 20; f++) {

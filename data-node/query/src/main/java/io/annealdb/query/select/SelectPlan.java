@@ -27,8 +27,11 @@ import java.util.Set;
  * @param parts in the order of the answer's measurements; at least one
  * @param subqueries those of its own FROM; theirs are in their plans
  * @param shards of its own FROM
+ * @param readsTarget whether it may read the measurement that is written: a part that is read later
+ *     would see the rows of those before
  */
-record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards shards) {
+record SelectPlan(
+        List<Part> parts, List<SubquerySource> subqueries, OpenShards shards, boolean readsTarget) {
     /**
      * Measurements whose fields are read in the same types. Parts differ in nothing else.
      *
@@ -70,7 +73,7 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
                 left.add(new Part(part.bound(), part.schema(), reads));
             }
         }
-        return new SelectPlan(left, subqueries, shards);
+        return new SelectPlan(left, subqueries, shards, readsTarget);
     }
 
     /**
@@ -101,8 +104,8 @@ record SelectPlan(List<Part> parts, List<SubquerySource> subqueries, OpenShards 
             BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);
             QueryContext checked = SeriesBound.checked(part.reads(), shards, context);
             // Series that are still to be counted are counted over all measurements together.
-            List<FieldParts.Part> narrow =
-                    checked.limits().maxSelectSeries() > 0 ? List.of() : FieldParts.of(part);
+            boolean together = readsTarget || checked.limits().maxSelectSeries() > 0;
+            List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part);
             if (parts.size() == 1 && narrow.isEmpty()) {
                 return run(own, part.reads(), within, checked, release);
             }

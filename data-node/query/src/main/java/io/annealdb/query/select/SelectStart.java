@@ -43,6 +43,9 @@ public final class SelectStart {
     /** Whether a plan may be made with the fields that shards had a while ago. */
     private boolean before;
 
+    /** The measurement that the statement writes into; empty without INTO, and for :MEASUREMENT. */
+    private String target = "";
+
     public SelectStart(ShardCatalog catalog, QueryContext context) {
         this.catalog = catalog;
         this.context = context;
@@ -53,6 +56,7 @@ public final class SelectStart {
      * @throws QueryException with InfluxDB's text
      */
     public QueryResult begin(SelectStatement statement) {
+        target = statement.into() == null ? "" : statement.into().name();
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
         try {
@@ -164,7 +168,8 @@ public final class SelectStart {
         return new SelectPlan(
                 new TypedParts(select, schema, within, copies, budget).of(found, context::note),
                 subqueries,
-                shards);
+                shards,
+                Iterables.any(found, each -> each.name().equals(target)));
     }
 
     /**

@@ -56,15 +56,7 @@ class SeveralTransformationsTest {
         for (int time = 1; time <= 20_000; time++) {
             cluster.write("db", "m a=1i" + (time == 20_000 ? ",b=2i " : " ") + time);
         }
-        QueryContext little =
-                new QueryContext(
-                        "db",
-                        null,
-                        Answer.NOW,
-                        QueryLimits.NONE,
-                        () -> false,
-                        new QueryMemory(400_000, 200_000).enter(),
-                        note -> {});
+        QueryContext little = Contexts.in(new QueryMemory(400_000, 200_000).enter());
         assertThat(Answer.of(cluster, "SELECT cumulative_sum(*), integral(a) FROM m", little))
                 .endsWith("| 20000 20000 2 null");
         assertThat(
@@ -72,6 +64,7 @@ class SeveralTransformationsTest {
                                 cluster,
                                 "SELECT integral(*) FROM m WHERE time < 20001 GROUP BY time(1ns)",
                                 little))
-                .startsWith("! ");
+                .startsWith("! ")
+                .contains("memory");
     }
 }

@@ -11,7 +11,7 @@ final class CallCursor {
     /** The same, if they arrive as somebody else advances their pass; else null. */
     private final TransformationPass.Results arriving;
 
-    private long skipped;
+    private long toSkip;
     private long left;
     private CallPoint head;
 
@@ -21,7 +21,7 @@ final class CallCursor {
             CompiledSelect select) {
         this.points = points;
         this.arriving = arriving;
-        this.skipped = select.rowOffset();
+        this.toSkip = select.rowOffset();
         this.left = select.limit() == 0 ? Long.MAX_VALUE : select.limit();
     }
 
@@ -38,8 +38,8 @@ final class CallCursor {
     CallPoint head() {
         while (head == null && left > 0 && isReady()) {
             CallPoint next = points.next();
-            if (skipped > 0) {
-                skipped--;
+            if (toSkip > 0) {
+                toSkip--;
                 continue;
             }
             head = next;

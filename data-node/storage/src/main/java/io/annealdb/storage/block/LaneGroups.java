@@ -1,5 +1,6 @@
 package io.annealdb.storage.block;
 
+import io.annealdb.points.digest.ItemHash;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.StampTable;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ final class LaneGroups {
     private static final int SHARED_ROWS_MIN = 4;
 
     private static final int LONG_ROWS = 64;
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     private LaneGroups() {}
 
@@ -49,7 +49,7 @@ final class LaneGroups {
             int stamp = rows.stampOf(lane)[row];
             if (stamp >= 0) {
                 first = first < 0 ? stamp : first;
-                hash = mix(hash, 2L * lane + (same(rows.stamps(), stamp, first) ? 1 : 2));
+                hash = ItemHash.mix(hash + 2L * lane + (same(rows.stamps(), stamp, first) ? 1 : 2));
             }
         }
         return hash;
@@ -77,12 +77,14 @@ final class LaneGroups {
             if (rows.present(lane) == 0) {
                 continue;
             }
-            long hash = laneHash(rows, lane);
-            BitSet group = rows.present(lane) < sharedMin ? null : byHash.get(hash);
-            if (group == null || !areAlike(rows, group.nextSetBit(0), lane)) {
-                group = new BitSet();
-                groups.add(group);
-                byHash.put(hash, group);
+            BitSet own = new BitSet();
+            BitSet first =
+                    rows.present(lane) < sharedMin
+                            ? null
+                            : byHash.putIfAbsent(laneHash(rows, lane), own);
+            BitSet group = first != null && areAlike(rows, first.nextSetBit(0), lane) ? first : own;
+            if (group == own) {
+                groups.add(own);
             }
             group.set(lane);
         }
@@ -94,14 +96,10 @@ final class LaneGroups {
         long hash = 0;
         for (int row = 0; row < rows.size(); row++) {
             if (stampOf[row] >= 0) {
-                hash = mix(mix(hash, row), rows.stamps().hlc(stampOf[row]));
+                hash = ItemHash.mix(ItemHash.mix(hash + row) + rows.stamps().hlc(stampOf[row]));
             }
         }
         return hash;
-    }
-
-    private static long mix(long hash, long value) {
-        return Long.rotateLeft((hash + value) * SPREAD, Integer.SIZE);
     }
 
     private static boolean areAlike(MergedRows rows, int lane, int other) {

@@ -3,7 +3,6 @@ package io.annealdb.storage.merge;
 import io.annealdb.points.Shape;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -29,9 +28,9 @@ public final class Lane {
         for (int lane = 0; lane < lanes.length; lane++) {
             // Both are mostly in one order: then the first look finds it.
             boolean there = next < shape.size() && shape.columns().get(next).equals(lanes[lane]);
-            int found = there ? next : Collections.binarySearch(shape.columns(), lanes[lane]);
+            int found = there ? next : shape.indexOf(lanes[lane]);
             columns[lane] = Math.max(-1, found);
-            next = found < 0 ? -found - 1 : found + 1;
+            next = found < 0 ? next : found + 1;
         }
         return columns;
     }

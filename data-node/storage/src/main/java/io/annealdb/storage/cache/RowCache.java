@@ -40,6 +40,9 @@ public final class RowCache {
     /** Of a series, without the bytes of its key. */
     private static final int SERIES_BYTES = 128 + 2 * AppendOnlyTable.ELEMENT_BYTES;
 
+    /** A key up to this length adds nothing to the backlog that its series does not. */
+    private static final int USUAL_KEY_BYTES = 256;
+
     private static final int TEXT_BYTES = 24;
     private static final int SPREAD = 0x9E3779B9;
 
@@ -86,6 +89,9 @@ public final class RowCache {
 
     /** Series with a number above {@link #highestIdBefore}. */
     private int newSeries;
+
+    /** Of the keys of these, the bytes beyond {@link #USUAL_KEY_BYTES}. */
+    private long longKeyBytes;
 
     public RowCache() {
         this(-1);
@@ -202,7 +208,10 @@ public final class RowCache {
             series.add(key.hashCode(), known);
             keyBytes += key.bytes().length;
             highestId = Math.max(highestId, known.id());
-            newSeries += known.id() > highestIdBefore ? 1 : 0;
+            if (known.id() > highestIdBefore) {
+                newSeries++;
+                longKeyBytes += Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
+            }
         }
         return known;
     }
@@ -375,7 +384,7 @@ public final class RowCache {
 
     public CacheSize size() {
         long ofRows = bytes + stamps.bytes() + layouts.heapBytes();
-        long ofNewSeries = (long) SERIES_BYTES * newSeries;
+        long ofNewSeries = (long) SERIES_BYTES * newSeries + longKeyBytes;
         long beyondFew = Math.max(0, ofRows - (long) FEW_ROWS_BYTES * series.size());
         double unpacking = beyondFew == 0 ? 0 : 1 + (double) savedBytes / ofRows;
         return new CacheSize(

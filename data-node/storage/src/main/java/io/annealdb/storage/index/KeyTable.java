@@ -4,16 +4,27 @@ import io.annealdb.points.ByteHash;
 import java.util.Arrays;
 
 /**
- * Keys of series in the order in which they came, in few arrays: an open table over one stretch of
- * bytes. For one thread at a time.
+ * Keys of series in the order in which they came: an open table over pages of bytes. No array is
+ * large, since a collector may find no room for one in a heap that is half empty. For one thread at
+ * a time.
  */
 final class KeyTable {
+    /** An offset is the number of a page, and so many bits of the offset in it. */
+    static final int PAGE_BITS = 16;
+
+    static final int PAGE_BYTES = 1 << PAGE_BITS;
+
+    private static final int PAGES_MAX = 1 << Integer.SIZE - 1 - PAGE_BITS;
     private static final int FIRST_ENTRIES = 64;
     private static final int FIRST_BYTES = 1024;
-    private static final int BYTES_MAX = Integer.MAX_VALUE - 1024;
 
-    private byte[] bytes = new byte[FIRST_BYTES];
-    private int used;
+    /** A key lies in one of them; a long one has its own. */
+    private byte[][] pages = {new byte[FIRST_BYTES]};
+
+    private int page;
+    private int used; // of that page
+    private long pageBytes = FIRST_BYTES;
+    private long keyBytes;
     private int count;
     private int[] offset = new int[FIRST_ENTRIES];
     private int[] length = new int[FIRST_ENTRIES];
@@ -29,15 +40,30 @@ final class KeyTable {
         if (count == offset.length) {
             growEntries();
         }
-        if (used + key.length > bytes.length) {
-            long larger = Math.max(used + key.length, 2L * bytes.length);
-            bytes = Arrays.copyOf(bytes, (int) Math.min(larger, BYTES_MAX));
+        if (used + key.length >= pages[page].length) {
+            addPage(key.length);
         }
-        System.arraycopy(key, 0, bytes, used, key.length);
-        offset[count] = used;
+        System.arraycopy(key, 0, pages[page], used, key.length);
+        offset[count] = page << PAGE_BITS | used;
         length[count] = key.length;
         used += key.length;
+        keyBytes += key.length;
         slots[slot(key)] = ++count;
+    }
+
+    private void addPage(int bytesMin) {
+        byte[] next = new byte[(int) Math.max(bytesMin, Math.min(PAGE_BYTES, pageBytes))];
+        if (page + 1 == pages.length) {
+            pages = Arrays.copyOf(pages, 2 * pages.length);
+        }
+        pages[++page] = next;
+        pageBytes += next.length;
+        used = 0;
+    }
+
+    /** Whether one more key can be added: offsets have their end. */
+    boolean hasRoom() {
+        return page + 1 < PAGES_MAX;
     }
 
     int size() {
@@ -45,12 +71,12 @@ final class KeyTable {
     }
 
     /** Of the keys alone. */
-    int keyBytes() {
-        return used;
+    long keyBytes() {
+        return keyBytes;
     }
 
     long heapBytes() {
-        return bytes.length + (long) Integer.BYTES * (offset.length + length.length + slots.length);
+        return pageBytes + (long) Integer.BYTES * (offset.length + length.length + slots.length);
     }
 
     /**
@@ -59,7 +85,7 @@ final class KeyTable {
      * @param first the number of the first; the others follow it
      */
     KeysInMemory keys(int first) {
-        return new KeysInMemory(first, bytes, offset, length, count);
+        return new KeysInMemory(first, pages, offset, length, count);
     }
 
     private void growEntries() {
@@ -68,7 +94,8 @@ final class KeyTable {
         length = Arrays.copyOf(length, larger);
         slots = new int[4 * larger];
         for (int entry = 0; entry < count; entry++) {
-            int from = offset[entry];
+            byte[] bytes = pages[offset[entry] >>> PAGE_BITS];
+            int from = offset[entry] & PAGE_BYTES - 1;
             int slot = ByteHash.of(bytes, from, from + length[entry]) & slots.length - 1;
             while (slots[slot] != 0) {
                 slot = slot + 1 & slots.length - 1;
@@ -86,7 +113,8 @@ final class KeyTable {
     }
 
     private boolean holds(int entry, byte[] key) {
-        int from = offset[entry];
+        byte[] bytes = pages[offset[entry] >>> PAGE_BITS];
+        int from = offset[entry] & PAGE_BYTES - 1;
         return Arrays.equals(bytes, from, from + length[entry], key, 0, key.length);
     }
 }

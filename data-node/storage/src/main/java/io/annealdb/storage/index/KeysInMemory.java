@@ -12,18 +12,19 @@ import org.roaringbitmap.RoaringBitmap;
  */
 public final class KeysInMemory {
     private final int first;
-    private final byte[] bytes;
+    private final byte[][] pages;
     private final int[] offset;
     private final int[] length;
     private final int size;
 
     /**
      * @param first the number of the first key
-     * @param bytes in which nothing of the first {@code size} keys is written any more
+     * @param pages as {@link KeyTable} has them, in which nothing of the first {@code size} keys is
+     *     written any more
      */
-    KeysInMemory(int first, byte[] bytes, int[] offset, int[] length, int size) {
+    KeysInMemory(int first, byte[][] pages, int[] offset, int[] length, int size) {
         this.first = first;
-        this.bytes = bytes;
+        this.pages = pages;
         this.offset = offset;
         this.length = length;
         this.size = size;
@@ -59,13 +60,21 @@ public final class KeysInMemory {
         each.advanceIfNeeded(first);
         while (each.hasNext() && each.peekNext() < first + size) {
             int at = each.next() - first;
-            sketch.add(bytes, offset[at], length[at]);
+            sketch.add(page(at), from(at), length[at]);
         }
     }
 
     /** A key, made for the caller. */
     public SeriesKey key(int number) {
-        int from = offset[number - first];
-        return SeriesKey.ofCanonical(bytes, from, from + length[number - first]);
+        int at = number - first;
+        return SeriesKey.ofCanonical(page(at), from(at), from(at) + length[at]);
+    }
+
+    private byte[] page(int at) {
+        return pages[offset[at] >>> KeyTable.PAGE_BITS];
+    }
+
+    private int from(int at) {
+        return offset[at] & KeyTable.PAGE_BYTES - 1;
     }
 }

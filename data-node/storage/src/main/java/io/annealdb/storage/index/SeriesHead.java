@@ -12,7 +12,8 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The newest series of a database, in memory, numbered in a row. Guarded by the index. */
 final class SeriesHead implements SeriesSet {
-    private static final int KEY_BYTES_MAX = 1 << 30;
+    /** Of keys that count as one series. */
+    private static final int USUAL_KEY_BYTES = 256;
 
     private final int first;
     private final KeyTable keys = new KeyTable();
@@ -35,11 +36,16 @@ final class SeriesHead implements SeriesSet {
 
     /** Whether one more can be added: an array has its end. */
     boolean hasRoom() {
-        return keys.keyBytes() < KEY_BYTES_MAX && postings.hasRoom();
+        return keys.hasRoom() && postings.hasRoom();
     }
 
     int size() {
         return keys.size();
+    }
+
+    /** Its size, in which long keys count as several series. */
+    int weight() {
+        return (int) Math.max(keys.size(), keys.keyBytes() / USUAL_KEY_BYTES);
     }
 
     /** Above all numbers. */

@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class SeriesHeap {
     private static final double WARNING_RATIO = 0.75;
 
+    /** Keys are copied while they go into a file, and new ones come meanwhile. */
+    private static final int NEWEST_SHARE = 3;
+
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
     private final List<Runnable> holders = new CopyOnWriteArrayList<>();
@@ -40,6 +43,11 @@ public final class SeriesHeap {
 
     void add(long more) {
         bytes.addAndGet(more);
+    }
+
+    /** Whether the newest series of one database are to go into a file for taking so much. */
+    boolean isLargePart(long taken) {
+        return bytesMax > 0 && taken >= bytesMax / NEWEST_SHARE;
     }
 
     boolean isFull() {

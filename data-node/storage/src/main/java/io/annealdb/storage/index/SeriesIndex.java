@@ -179,7 +179,9 @@ public final class SeriesIndex implements Closeable {
 
     /** Whether to call {@link #makeRoom}, which takes other locks first: never under this one. */
     private boolean isBehind() {
-        return numbers.newest().size() / WAITING_MAX >= options.seriesOnHeapMax();
+        int weight = numbers.newest().weight();
+        return weight / WAITING_MAX >= options.seriesOnHeapMax()
+                || weight >= packedFrom && heap.isFull();
     }
 
     private int append(SeriesKey key) {
@@ -196,7 +198,9 @@ public final class SeriesIndex implements Closeable {
         int number = numbers.newest().add(key);
         metrics.series.inc();
         countHeap();
-        if (numbers.newest().size() >= options.seriesOnHeapMax() || heap.isNearlyFull()) {
+        if (numbers.newest().weight() >= options.seriesOnHeapMax()
+                || heap.isLargePart(numbers.newest().heapBytes())
+                || heap.isNearlyFull()) {
             packSoon();
         }
         return number;
@@ -274,7 +278,7 @@ public final class SeriesIndex implements Closeable {
 
     /** Has the newest series go into a file, unless they are few. */
     private synchronized void packSoon() {
-        if (!packs && !closed && numbers.newest().size() >= packedFrom) {
+        if (!packs && !closed && numbers.newest().weight() >= packedFrom) {
             packs = true;
             inBackground(this::pack);
         }
@@ -316,7 +320,7 @@ public final class SeriesIndex implements Closeable {
         } finally {
             synchronized (this) {
                 packs = false;
-                packedFrom = packedMin + (done ? 0 : numbers.newest().size());
+                packedFrom = packedMin + (done ? 0 : numbers.newest().weight());
                 countHeap();
             }
         }
@@ -378,7 +382,7 @@ public final class SeriesIndex implements Closeable {
         heap.makeRoom();
         boolean worth;
         synchronized (this) {
-            worth = numbers.newest().size() >= packedFrom;
+            worth = numbers.newest().weight() >= packedFrom;
         }
         if (worth) {
             try {

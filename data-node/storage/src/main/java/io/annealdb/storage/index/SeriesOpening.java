@@ -93,7 +93,7 @@ final class SeriesOpening {
         if (head.find(key) >= 0) {
             return;
         }
-        if (head.size() >= newestMax && !full) {
+        if (head.weight() >= newestMax && !full) {
             overlong = true;
             try {
                 files.add(packer.write(head));

@@ -26,6 +26,7 @@ final class SeriesPacker {
     /** Merging holds 8 bytes of heap a series, and no file becomes longer than that. */
     private static final long SERIES_MAX = Runtime.getRuntime().maxMemory() / 256;
 
+    private static final long SEPARATOR_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
     private static final long BYTES_MAX = 1L << 30;
 
     /** Of a file's series one such part must be gone before it is written anew for that alone. */
@@ -181,7 +182,9 @@ final class SeriesPacker {
         Map<Integer, List<SeriesFile>> bySize = new HashMap<>();
         for (SeriesFile file : files()) {
             int series = file.numbers().getCardinality();
-            if (series < SERIES_MAX / FILES_MAX && file.bytes() < BYTES_MAX / FILES_MAX) {
+            if (series < SERIES_MAX / FILES_MAX
+                    && file.separatorBytes() < SEPARATOR_BYTES_MAX / FILES_MAX
+                    && file.bytes() < BYTES_MAX / FILES_MAX) {
                 int size = (Integer.SIZE - Integer.numberOfLeadingZeros(series)) / 3;
                 bySize.computeIfAbsent(size, first -> new ArrayList<>()).add(file);
             }

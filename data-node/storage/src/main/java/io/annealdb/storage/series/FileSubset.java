@@ -41,7 +41,7 @@ public final class FileSubset {
     }
 
     /**
-     * Keys that cut these series into parts of about the same size.
+     * Prefixes of keys that cut these series into parts of about the same size.
      *
      * @param countMax fewer if they lie in fewer chunks
      */
@@ -52,7 +52,7 @@ public final class FileSubset {
         int chunk = chunks.nextSetBit(0);
         for (int passed = 0; cuts.size() + 1 < parts; passed++) {
             if (passed == (long) count * (cuts.size() + 1) / parts) {
-                cuts.add(keys.firstKey(chunk));
+                cuts.add(keys.separator(chunk));
             }
             chunk = chunks.nextSetBit(chunk + 1);
         }

@@ -96,7 +96,12 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         return bytes;
     }
 
-    /** Heap taken, about. */
+    /** Of what finds the chunks of its tables, which readers and a merge have in memory. */
+    public long separatorBytes() {
+        return (long) footer.place(Footer.KEYS).length() + footer.place(Footer.NAMES).length();
+    }
+
+    /** Heap taken, about, without the separators. */
     public long heapBytes() {
         return numbersBytes
                 + (filter == null ? 0 : filter.heapBytes())

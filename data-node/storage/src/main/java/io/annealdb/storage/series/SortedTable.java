@@ -8,17 +8,22 @@ import java.util.function.Supplier;
 
 /**
  * Entries in the order of their keys, as a {@link TableWriter} has written them. In memory are the
- * first key of each chunk, once one is looked for, and the chunks read last. For any thread.
+ * separator of each chunk, once one is looked for, and the chunks read last. For any thread.
  */
 final class SortedTable {
     /** Chunks that are kept: neighbours are asked for one after another. */
     private static final int KEPT = 64;
 
+    /** Chunks of more bytes have few slots of their own. */
+    private static final int SMALL_BYTES_MAX = 4 << 10;
+
+    private static final int LARGE_KEPT = 4;
+
     /**
      * Where the chunks lie.
      *
-     * @param keys the first key of each, one after another
-     * @param keyEnd behind that of each
+     * @param keys the separator of each, one after another
+     * @param keyEnd after that of each
      * @param begin of each in the file, and the end of the last
      */
     private record Chunks(byte[] keys, int[] keyEnd, long[] begin) {
@@ -26,7 +31,7 @@ final class SortedTable {
             return keyEnd.length;
         }
 
-        int compareFirst(int chunk, byte[] key, int length) {
+        int compareSeparator(int chunk, byte[] key, int length) {
             int from = chunk == 0 ? 0 : keyEnd[chunk - 1];
             return Arrays.compareUnsigned(keys, from, keyEnd[chunk], key, 0, length);
         }
@@ -37,7 +42,7 @@ final class SortedTable {
     private final FileSource source;
     private final long offset;
     private final Supplier<byte[]> index;
-    private final AtomicReferenceArray<Chunk> kept = new AtomicReferenceArray<>(KEPT);
+    private final AtomicReferenceArray<Chunk> kept = new AtomicReferenceArray<>(KEPT + LARGE_KEPT);
 
     /** Two threads may both read them. */
     private volatile Chunks chunks;
@@ -80,7 +85,8 @@ final class SortedTable {
         return new Chunks(Arrays.copyOf(keys, end), keyEnd, begin);
     }
 
-    byte[] firstKey(int chunk) {
+    /** Above all keys of the chunk before, and not above the chunk's first; need not be a key. */
+    byte[] separator(int chunk) {
         Chunks all = chunks();
         return Arrays.copyOfRange(
                 all.keys, chunk == 0 ? 0 : all.keyEnd[chunk - 1], all.keyEnd[chunk]);
@@ -91,7 +97,8 @@ final class SortedTable {
     }
 
     /**
-     * The last chunk from {@code from} on whose first key is not above one; {@code from} at least.
+     * The last chunk from {@code from} on whose separator is not above a key; {@code from} at
+     * least.
      */
     int chunkOf(byte[] key, int length, int from) {
         Chunks all = chunks();
@@ -99,7 +106,7 @@ final class SortedTable {
         int high = all.count() - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (all.compareFirst(middle, key, length) <= 0) {
+            if (all.compareSeparator(middle, key, length) <= 0) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -108,18 +115,20 @@ final class SortedTable {
         return low;
     }
 
-    /** Whether a chunk is there, and begins with a key that is not above one. */
+    /** Whether a chunk is there, and its separator is not above a key. */
     boolean reaches(int chunk, byte[] key, int length) {
         Chunks all = chunks();
-        return chunk < all.count() && all.compareFirst(chunk, key, length) <= 0;
+        return chunk < all.count() && all.compareSeparator(chunk, key, length) <= 0;
     }
 
     /** The bytes of a chunk: its checksum, then its entries. */
     byte[] chunk(int number) {
-        Chunk known = kept.get(number % KEPT);
+        boolean small = bytesOf(number, number + 1) <= SMALL_BYTES_MAX;
+        int slot = small ? number % KEPT : KEPT + number % LARGE_KEPT;
+        Chunk known = kept.get(slot);
         if (known == null || known.number != number) {
             known = new Chunk(number, read(number));
-            kept.set(number % KEPT, known);
+            kept.set(slot, known);
         }
         return known.bytes;
     }

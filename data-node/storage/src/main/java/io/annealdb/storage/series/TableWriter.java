@@ -11,18 +11,28 @@ import java.util.Arrays;
  *   chunk  crc32c 4 │ entries
  *   entry  bytes shared with the key before │ further bytes │ these │ length of the value │ value
  * </pre>
+ *
+ * A chunk is found by its separator: the shortest prefix of its first key that is above the key
+ * before.
  */
 final class TableWriter {
     private static final int CHUNK_BYTES = 1024;
 
+    /**
+     * Readers have all separators in memory. So a chunk ends only where it has so many entries, or
+     * so many times the bytes of the next separator.
+     */
+    private static final int SEPARATOR_SHARE = 64;
+
     private final Output out;
     private final ByteWriter chunk = new ByteWriter(2 * CHUNK_BYTES);
 
-    /** Of each chunk its first key and its length. */
+    /** Of each chunk its separator and its length. */
     private final ByteWriter index = new ByteWriter(1 << 12);
 
     private byte[] last = new byte[128];
     private int lastLength;
+    private int entries; // of the chunk
     private int chunks;
 
     TableWriter(Output out) {
@@ -35,14 +45,18 @@ final class TableWriter {
      * @return the number of its chunk
      */
     int add(byte[] key, int length, byte[] value, int from, int to) throws IOException {
-        int shared = 0;
-        if (chunk.size() == 0) {
-            index.writeUnsigned(length);
-            index.writeBytes(key, 0, length);
+        int differs = Arrays.mismatch(last, 0, lastLength, key, 0, length);
+        int shared = differs < 0 ? length : differs;
+        int separator = chunks == 0 && entries == 0 ? length : Math.min(length, shared + 1);
+        if (chunk.size() >= CHUNK_BYTES
+                && Math.max(entries, chunk.size() / separator) >= SEPARATOR_SHARE) {
+            endChunk();
+        }
+        if (entries++ == 0) {
+            index.writeUnsigned(separator);
+            index.writeBytes(key, 0, separator);
             chunk.writeInt(0); // its checksum, once it is known
-        } else {
-            int differs = Arrays.mismatch(last, 0, lastLength, key, 0, length);
-            shared = differs < 0 ? length : differs;
+            shared = 0;
         }
         chunk.writeUnsigned(shared);
         chunk.writeUnsigned(length - shared);
@@ -50,14 +64,10 @@ final class TableWriter {
         chunk.writeUnsigned(to - from);
         chunk.writeBytes(value, from, to);
         if (length > last.length) {
-            last = new byte[2 * length];
+            last = Arrays.copyOf(last, 2 * length);
         }
         System.arraycopy(key, shared, last, shared, length - shared);
         lastLength = length;
-        if (chunk.size() >= CHUNK_BYTES) {
-            endChunk();
-            return chunks - 1;
-        }
         return chunks;
     }
 
@@ -68,6 +78,7 @@ final class TableWriter {
         out.write(bytes, 0, size);
         index.writeUnsigned(size);
         chunk.clear();
+        entries = 0;
         chunks++;
     }
 

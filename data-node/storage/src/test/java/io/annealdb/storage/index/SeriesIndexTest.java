@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -98,6 +99,27 @@ class SeriesIndexTest {
         int kept = index.size();
         assertThat(kept).isBetween(540, 600);
         assertNumbered(index, kept);
+    }
+
+    @Test
+    void longKeysLeaveTheMemoryByTheirBytes() throws IOException {
+        newestMax = 2_000;
+        IntFunction<SeriesKey> key =
+                number ->
+                        SeriesKey.ofCanonical("m,id=" + number + "x".repeat(number * 131 % 70_000));
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        SeriesIndex index = open(disk);
+        for (int number = 0; number < 300; number++) {
+            assertThat(index.idOf(key.apply(number * 7))).isEqualTo(number);
+            assertThat(index.heapBytes()).isLessThan(2 << 20);
+            scheduler.runAll();
+        }
+        index.close();
+        index = open(disk);
+        for (int number = 0; number < 300; number++) {
+            assertThat(index.find(key.apply(number * 7))).isEqualTo(number);
+            assertThat(index.key(number)).isEqualTo(key.apply(number * 7));
+        }
     }
 
     /** In the order of the keys, whatever their numbers are. */

@@ -77,6 +77,35 @@ class SeriesFileTest {
         assertThat(HexFormat.of().formatHex(disk.contentOf("f.series"))).isEqualTo(GOLDEN);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 400, 800})
+    void littleOfLongKeysIsInMemoryWhereverTheyDiffer(int offset) throws IOException {
+        Map<String, Integer> values = new TreeMap<>();
+        for (int number = 0; number < 2_000; number++) {
+            values.put("x".repeat(offset) + number + "y".repeat(800 - offset), number);
+        }
+        SeriesFile file = write("f.series", values);
+        assertThat(file.separatorBytes()).isLessThan(2 * 2_000 * 800 / 50);
+        values.forEach(
+                (value, number) -> {
+                    assertThat(file.find(key(value))).isEqualTo(number);
+                    assertThat(file.key(number)).isEqualTo(key(value));
+                    assertThat(file.values("t").of(value)).containsExactly(number);
+                });
+        FileSubset all = file.subset(file.numbers()).orElseThrow();
+        List<byte[]> cuts = new ArrayList<>(all.cuts(7));
+        cuts.add(null);
+        List<Integer> walked = new ArrayList<>();
+        byte[] from = null;
+        for (byte[] to : cuts) {
+            for (KeyWalk walk = all.walk(new KeyRange(from, to)); walk.next(); ) {
+                walked.add(walk.number());
+            }
+            from = to;
+        }
+        assertThat(walked).isEqualTo(List.copyOf(values.values()));
+    }
+
     /** UTF-16 has characters above U+FFFF before some that are below. */
     @Test
     void valuesAreListedInTheirOrderWhateverTheirCharacters() throws IOException {

@@ -13,7 +13,7 @@ interface Candidates extends Iterable<Candidate> {
     /** How many there are; of a part, about. */
     int size();
 
-    /** A key that is above none of them, and above all before them; null for no such key. */
+    /** Above none of them, and above all before them; only to be compared. Null at the start. */
     SeriesKey begin();
 
     /** Numbers of the series, and perhaps of others that come before or after these. */

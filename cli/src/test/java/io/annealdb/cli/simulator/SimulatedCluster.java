@@ -160,6 +160,7 @@ final class SimulatedCluster {
                 Integer.MAX_VALUE,
                 compactAtFiles,
                 mergeBytesMax,
+                EngineOptions.small().flushKeyBytesMax(),
                 Duration.ZERO,
                 idle,
                 idle.multipliedBy(2),

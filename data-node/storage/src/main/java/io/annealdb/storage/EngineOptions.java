@@ -14,6 +14,8 @@ import java.time.Duration;
  * @param seriesOnHeapMax with so many in memory, the newest series of a database go into a file
  * @param compactAtFiles number of files of a shard at which some of them are merged
  * @param mergeBytesMax heap that a merge of files may take: files that need more stay apart
+ * @param flushKeyBytesMax with more bytes of keys a flush writes several files; a merge makes files
+ *     of up to twice as many
  * @param fsyncDelay how long the first who waits for a log waits for others before it forces
  * @param flushAfterIdle a shard without writes for so long is flushed, sooner if it holds much;
  *     {@link Duration#ZERO}: never
@@ -32,6 +34,7 @@ public record EngineOptions(
         int seriesOnHeapMax,
         int compactAtFiles,
         long mergeBytesMax,
+        long flushKeyBytesMax,
         Duration fsyncDelay,
         Duration flushAfterIdle,
         Duration coldAfter,
@@ -43,6 +46,9 @@ public record EngineOptions(
 
     /** However large the heap is: no section of a footer may be longer than 1 GiB. */
     private static final long MERGE_BYTES_MAX = 2L << 30;
+
+    /** For the same reason. */
+    private static final long FLUSH_KEY_BYTES_MAX = 384L << 20;
 
     private static final int SUBCELLS_SHARE = 4;
     private static final int CACHE_SHARE = 4;
@@ -100,6 +106,7 @@ public record EngineOptions(
                 200_000,
                 8,
                 Math.min(heap / HEAP_SHARE, MERGE_BYTES_MAX),
+                FLUSH_KEY_BYTES_MAX,
                 Duration.ZERO,
                 Duration.ofMinutes(10),
                 Duration.ofHours(4),
@@ -118,6 +125,7 @@ public record EngineOptions(
                 16,
                 8,
                 MERGE_BYTES_MAX,
+                FLUSH_KEY_BYTES_MAX,
                 Duration.ZERO,
                 Duration.ZERO,
                 Duration.ZERO,

@@ -79,6 +79,7 @@ class RandomHistoryTest {
                                     random.nextBoolean() ? 2 : Integer.MAX_VALUE)
                             .compactAtFiles(2 + random.nextInt(4))
                             .mergeBytesMax(random.nextBoolean() ? 4_000 : 1 << 20)
+                            .flushKeyBytesMax(seed % 3 == 0 ? 40 : 1 << 20)
                             .limits(new StorageLimits(0, 0, 0, 0, random.nextInt(3) * 7_000L))
                             .manyShards(random.nextInt(3) * 1_000L, 0)
                             .build();

@@ -342,6 +342,7 @@ public final class DataNode implements Closeable {
                 usual.seriesOnHeapMax(),
                 usual.compactAtFiles(),
                 usual.mergeBytesMax(),
+                usual.flushKeyBytesMax(),
                 data.logDelay(),
                 usual.flushAfterIdle(),
                 data.coldAfter(),

@@ -396,6 +396,11 @@ public final class BlockFile extends PinnedFile {
         return sections[section].rawBytes();
     }
 
+    /** The same as it is stored. */
+    int storedBytes(int section) {
+        return sections[section].storedBytes();
+    }
+
     public int blockCount() {
         return index().blockCount();
     }

@@ -1,6 +1,9 @@
 package io.annealdb.storage.block;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -14,9 +17,39 @@ public final class MergeHeap {
     /** For their order and the new index, however short their statistics are. */
     private static final int PER_SERIES = 32;
 
+    /** The packed keys: in parts, then as a whole. */
+    private static final int KEY_COPIES = 2;
+
     private MergeHeap() {}
 
+    /** How long the keys of the new file are, about, without the bytes that neighbours share. */
+    public static long keyBytes(List<BlockFile> files) {
+        return ofAllSeries(files, file -> file.rawBytes(Sections.SERIES));
+    }
+
+    /** Of what each file takes for its series, the share of those that no larger file has. */
+    private static long ofAllSeries(List<BlockFile> files, ToLongFunction<BlockFile> bytes) {
+        if (!files.stream().allMatch(BlockFile::isLoaded)) {
+            return files.stream().mapToLong(bytes).sum();
+        }
+        List<BlockFile> sorted = new ArrayList<>(files);
+        sorted.sort(Comparator.comparingLong(bytes).reversed());
+        RoaringBitmap counted = new RoaringBitmap();
+        long sum = 0;
+        for (BlockFile file : sorted) {
+            long others = RoaringBitmap.andNotCardinality(file.ids(), counted);
+            sum += bytes.applyAsLong(file) * others / Math.max(1, file.seriesCount());
+            counted.or(file.ids());
+        }
+        return sum;
+    }
+
     public static long bytes(List<BlockFile> files, int rowsPerBlock) {
+        long keys = ofAllSeries(files, file -> file.storedBytes(Sections.SERIES));
+        return KEY_COPIES * keys + besideKeys(files, rowsPerBlock);
+    }
+
+    private static long besideKeys(List<BlockFile> files, int rowsPerBlock) {
         long stamps = 0;
         long statistics = 0;
         long blocks = 0;

@@ -2,11 +2,13 @@ package io.annealdb.storage.block;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import com.google.common.primitives.Bytes;
 import io.annealdb.points.codec.ByteWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A long section of a footer while it is written. What a million series need would fill a heap, so
@@ -19,6 +21,7 @@ final class SectionBytes implements Closeable {
 
     private final ByteWriter plain = new ByteWriter(1 << 12);
     private final ByteArrayOutputStream packed = new ByteArrayOutputStream(0);
+    private final List<byte[]> parts = new ArrayList<>(); // of what is stored
     private ZstdOutputStreamNoFinalizer frame; // null while there are few
     private long packedBytes; // before they were
 
@@ -41,6 +44,12 @@ final class SectionBytes implements Closeable {
         frame.write(plain.array(), 0, plain.size());
         packedBytes += plain.size();
         plain.clear();
+        takePacked();
+    }
+
+    private void takePacked() {
+        parts.add(packed.toByteArray());
+        packed.reset();
     }
 
     /**
@@ -57,9 +66,10 @@ final class SectionBytes implements Closeable {
         frame.close();
         long rawBytes = head.size() + packedBytes;
         Sections.checkLength(rawBytes);
-        byte[] first = Zstd.compress(head.toBytes(), Sections.LEVEL);
-        byte[] stored = Arrays.copyOf(first, first.length + packed.size());
-        System.arraycopy(packed.toByteArray(), 0, stored, first.length, packed.size());
+        takePacked();
+        parts.add(0, Zstd.compress(head.toBytes(), Sections.LEVEL));
+        byte[] stored = Bytes.concat(parts.toArray(byte[][]::new));
+        parts.clear();
         return stored.length == rawBytes
                 ? new Sections.Packed(Sections.withEmptyFrame(stored), (int) rawBytes)
                 : new Sections.Packed(stored, (int) rawBytes);

@@ -62,6 +62,33 @@ class MergeGroupsTest {
         }
     }
 
+    /** No reader opens a file whose keys are longer than a section of the footer may be. */
+    @Test
+    void manyLongKeysAreFlushedIntoSeveralFilesAndEachIsMergedWithItsLike() throws IOException {
+        Fixture fixture =
+                new Fixture(
+                        1, new TestOptions().flushKeyBytesMax(10_000).compactAtFiles(2).build());
+        for (int time = 0; time < 4; time++) {
+            Rows.Builder rows = Rows.builder();
+            for (int series = 10; series < 70; series++) {
+                rows.add(
+                        SeriesKey.ofCanonical("m,id=" + String.valueOf(series).repeat(500)),
+                        time,
+                        new Stamp(1_000 + time, 1, 1),
+                        Map.of("v", new FieldValue.FloatValue(time)));
+            }
+            fixture.store(rows.build());
+            fixture.shard.flush();
+            fixture.scheduler.forget();
+        }
+        assertThat(fixture.blockFiles()).hasSize(24);
+        TestEngine.opened(fixture.shard).compact();
+        assertThat(fixture.blockFiles()).hasSizeBetween(3, 8);
+        fixture.assertHolds();
+        fixture.restart();
+        fixture.assertHolds();
+    }
+
     @Test
     void settledDeletesGoAlsoWhereFilesStayApart() throws IOException {
         Fixture fixture = filled(6_000);

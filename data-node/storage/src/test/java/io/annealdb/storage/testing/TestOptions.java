@@ -15,6 +15,7 @@ public final class TestOptions {
     private int seriesOnHeapMax = 1_000_000;
     private int compactAtFiles = SMALL.compactAtFiles();
     private long mergeBytesMax = SMALL.mergeBytesMax();
+    private long flushKeyBytesMax = SMALL.flushKeyBytesMax();
     private Duration fsyncDelay = SMALL.fsyncDelay();
     private long journalBytesMax = SMALL.journalBytesMax();
     private int openShardsMax = SMALL.openShardsMax();
@@ -51,6 +52,11 @@ public final class TestOptions {
         return this;
     }
 
+    public TestOptions flushKeyBytesMax(long bytes) {
+        flushKeyBytesMax = bytes;
+        return this;
+    }
+
     public TestOptions fsyncDelay(Duration delay) {
         fsyncDelay = delay;
         return this;
@@ -76,6 +82,7 @@ public final class TestOptions {
                 seriesOnHeapMax,
                 compactAtFiles,
                 mergeBytesMax,
+                flushKeyBytesMax,
                 fsyncDelay,
                 SMALL.flushAfterIdle(),
                 SMALL.coldAfter(),

@@ -39,13 +39,36 @@ final class CacheOutput {
         this.writer = writer;
     }
 
+    /** The series of a cache in the order of their keys, in parts with so many bytes of these. */
+    static List<List<CachedSeries>> parts(RowCache cache, long keyBytesMax) {
+        List<CachedSeries> sorted = Arrays.asList(cache.seriesByKey());
+        List<List<CachedSeries>> parts = new ArrayList<>();
+        int from = 0;
+        long bytes = 0;
+        for (int at = 0; cache.keyBytes() > keyBytesMax && at < sorted.size(); at++) {
+            if (bytes >= keyBytesMax) {
+                parts.add(sorted.subList(from, at));
+                from = at;
+                bytes = 0;
+            }
+            bytes += sorted.get(at).key().bytes().length;
+        }
+        parts.add(sorted.subList(from, sorted.size()));
+        return parts;
+    }
+
     /**
+     * @param sorted some of its series, in the order of their keys
      * @param mark up to which the cache is read
      */
-    static void write(RowCache cache, long mark, KeptDeletes kept, BlockFileWriter writer)
+    static void write(
+            RowCache cache,
+            List<CachedSeries> sorted,
+            long mark,
+            KeptDeletes kept,
+            BlockFileWriter writer)
             throws IOException {
         CacheOutput output = new CacheOutput(cache, mark, kept, writer);
-        List<CachedSeries> sorted = Arrays.asList(cache.seriesByKey());
         writer.expect(sorted.size());
         for (int from = 0; from < sorted.size(); from += FETCHED) {
             List<CachedSeries> some = sorted.subList(from, Math.min(from + FETCHED, sorted.size()));

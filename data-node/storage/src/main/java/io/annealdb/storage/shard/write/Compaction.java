@@ -88,7 +88,35 @@ final class Compaction {
         while (count > 1 && !MergeGroups.fit(sorted.subList(0, count), options)) {
             count--;
         }
-        return count < 2 ? List.of() : sorted.subList(0, count);
+        return count < 2 ? fitting(sorted, options) : sorted.subList(0, count);
+    }
+
+    /**
+     * Where the smallest two do not fit: others of about one size that do, as those with the same
+     * series.
+     *
+     * @param sorted by size
+     */
+    private static List<ShardFile> fitting(List<ShardFile> sorted, EngineOptions options) {
+        for (int first = 0; first < sorted.size(); first++) {
+            List<ShardFile> group = new ArrayList<>(List.of(sorted.get(first)));
+            long sum = sorted.get(first).file().bytes();
+            for (ShardFile file : sorted.subList(first + 1, sorted.size())) {
+                if (file.file().bytes() > 2 * sum) {
+                    break;
+                }
+                group.add(file);
+                if (MergeGroups.fit(group, options)) {
+                    sum += file.file().bytes();
+                } else {
+                    group.remove(group.size() - 1);
+                }
+            }
+            if (group.size() > 1) {
+                return group;
+            }
+        }
+        return List.of();
     }
 
     private void merge(List<ShardFile> inputs) throws IOException {

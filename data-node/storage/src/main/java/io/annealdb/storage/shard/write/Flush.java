@@ -1,14 +1,16 @@
 package io.annealdb.storage.shard.write;
 
+import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the cache of a shard into a block file.
+ * Writes the cache of a shard into a block file, or several if its keys are too long for one.
  *
  * <pre>
  *   lock: log begins a segment, the cache steps back, an empty one takes its place
@@ -44,16 +46,16 @@ final class Flush {
     }
 
     private void write() throws IOException {
-        List<ShardFile> added;
-        try (Snapshot snapshot = shard.snapshot();
-                FileOutput output = new FileOutput(shard)) {
-            // Only the cache that stepped back is read; files and the active cache are left out.
-            CacheOutput.write(
-                    snapshot.flushing(), snapshot.flushingMark(), snapshot.kept(), output.writer());
-            added = output.finish(snapshot.kept().size());
-            digest.flushed(snapshot, added);
-        }
+        List<ShardFile> added = new ArrayList<>();
         try {
+            try (Snapshot snapshot = shard.snapshot()) {
+                long keyBytesMax = shard.services().options().flushKeyBytesMax();
+                for (List<CachedSeries> part :
+                        CacheOutput.parts(snapshot.flushing(), keyBytesMax)) {
+                    added.addAll(write(snapshot, part));
+                }
+                digest.flushed(snapshot, added);
+            }
             shard.files()
                     .flushed(
                             added,
@@ -66,6 +68,19 @@ final class Flush {
         }
         shard.services().metrics().flushes.inc();
         dropSegments();
+    }
+
+    /** Only the cache that stepped back is read; files and the active cache are left out. */
+    private List<ShardFile> write(Snapshot snapshot, List<CachedSeries> series) throws IOException {
+        try (FileOutput output = new FileOutput(shard)) {
+            CacheOutput.write(
+                    snapshot.flushing(),
+                    series,
+                    snapshot.flushingMark(),
+                    snapshot.kept(),
+                    output.writer());
+            return output.finish(snapshot.kept().size());
+        }
     }
 
     private void dropSegments() throws IOException {

@@ -5,6 +5,7 @@ import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockFileWriter;
+import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.shard.state.KeptDeletes;
@@ -13,6 +14,7 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -72,7 +74,12 @@ public final class LocalForgetting implements Forgetting {
         RowCache cache = new RowCache();
         cache.append(values, cache.prepare(values, shard.services().index()::idOf));
         List<ShardFile> files = named.get(witness);
-        files.add(file(writer -> CacheOutput.write(cache, cache.mark(), KeptDeletes.NONE, writer)));
+        List<CachedSeries> sorted = Arrays.asList(cache.seriesByKey());
+        files.add(
+                file(
+                        writer ->
+                                CacheOutput.write(
+                                        cache, sorted, cache.mark(), KeptDeletes.NONE, writer)));
         if (files.size() > FILES_MAX) {
             mergeInto(files);
         }

@@ -30,14 +30,18 @@ final class MergeGroups {
         return groups;
     }
 
-    /** Whether the heap has room for a merge of these. */
+    /** Whether the heap has room for a merge of these, and one file for their keys. */
     static boolean fit(List<ShardFile> files, EngineOptions options) {
-        return heapBytes(files, options) <= options.mergeBytesMax();
+        return heapBytes(files, options) <= options.mergeBytesMax()
+                && MergeHeap.keyBytes(blocks(files)) <= 2 * options.flushKeyBytesMax();
     }
 
     static long heapBytes(List<ShardFile> files, EngineOptions options) {
-        List<BlockFile> blocks = files.stream().map(ShardFile::file).toList();
-        return MergeHeap.bytes(blocks, options.rowsPerBlock());
+        return MergeHeap.bytes(blocks(files), options.rowsPerBlock());
+    }
+
+    private static List<BlockFile> blocks(List<ShardFile> files) {
+        return files.stream().map(ShardFile::file).toList();
     }
 
     /** Whether a full compaction has nothing to merge. */

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * those of a subquery stand in order of its answer. A group of few series is streamed; of many or
  * wide ones, the rows of each source are gathered first: where there are very many, only those that
  * come first, as many as are wanted, or a slice of time after the other. What cannot be sliced, as
- * it is all of one time or cannot be read twice, is sorted on disk.
+ * it is all of one time, of too many series, or cannot be read twice, is sorted on disk.
  */
 public final class MergedSeries implements OrderedRows {
     /** What an open scan holds of a field, about: a block, and the copies that are made of it. */
@@ -32,6 +32,9 @@ public final class MergedSeries implements OrderedRows {
      * Series of so few fields are streamed in any heap: {@link TimeBatches} bounds their number.
      */
     private static final int NARROW_FIELDS = 16;
+
+    /** Rows of each series that make a slice worth its scan. */
+    private static final int SLICED_ROWS_MIN = 2;
 
     private final List<SeriesGroups.Part> parts;
     private final QueryContext context;
@@ -74,12 +77,26 @@ public final class MergedSeries implements OrderedRows {
         } while (series.isEmpty() && sorted == null && slices.next(true));
         if (sorted != null) {
             spill();
+        }
+        if (sorted != null || hasTooFewRowsOfEachSeries()) {
             // Other times will have as many rows, and each slice would go through all series.
             slices.leaveRestWhole();
             divisible = false;
         }
         slice = sorted == null ? new CursorMerge(series, order) : sorted.rows();
         head = slice.head();
+    }
+
+    /** Whether the slice fills the room, and yet sorting its rows costs less than finding them. */
+    private boolean hasTooFewRowsOfEachSeries() {
+        return divisible
+                && context.room().spill().hasDisk()
+                && !gathered.few()
+                && Each.sum(gathered.runs(), SeriesColumns::size)
+                        < SLICED_ROWS_MIN
+                                * Each.sum(
+                                        Each.filter(parts, this::mayBeInSlice),
+                                        SeriesGroups.Part::size);
     }
 
     /** False if the slice has too many rows, and was made shorter. */

@@ -6,8 +6,10 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryLimits;
 import io.annealdb.query.QueryMemory;
+import io.annealdb.query.SpillFolder;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.plan.CompiledSelect;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,20 +36,27 @@ class MergedSeriesTest {
             long bytesMax,
             String where,
             long rowsMax) {
+        return merged(
+                sources,
+                ascending,
+                new QueryMemory(Long.MAX_VALUE, bytesMax).enter(),
+                where,
+                rowsMax);
+    }
+
+    private static MergedSeries merged(
+            List<TimesSource> sources,
+            boolean ascending,
+            QueryMemory.Room room,
+            String where,
+            long rowsMax) {
         CompiledSelect select =
                 TimesSource.compiled(
                         "SELECT v FROM m " + where + (ascending ? "" : " ORDER BY time DESC"));
         MeasurementRead read = TimesSource.read(sources, select);
         List<SeriesGroups.Part> parts = sources.stream().map(each -> part(read, each)).toList();
         QueryContext context =
-                new QueryContext(
-                        "db",
-                        null,
-                        0,
-                        QueryLimits.NONE,
-                        () -> false,
-                        new QueryMemory(Long.MAX_VALUE, bytesMax).enter(),
-                        note -> {});
+                new QueryContext("db", null, 0, QueryLimits.NONE, () -> false, room, note -> {});
         return new MergedSeries(parts, RowOrder.byTime(ascending), rowsMax, context);
     }
 
@@ -118,6 +128,21 @@ class MergedSeriesTest {
         assertThat(rows(merged(List.of(source), true, 37 * roomForRows, ""))).hasSize(100_000);
         assertThat(source.givenByScan).allMatch(rows -> rows <= roomForRows + TimesSource.RUN);
         assertThat(source.givenByScan).hasSizeLessThan(40);
+    }
+
+    @Test
+    void seriesTooManyForSlicesAreReadAFewTimesOnly(@TempDir Path folder) {
+        TimesSource source = new TimesSource();
+        for (long host = 0; host < 2_000; host++) {
+            source.points.put(host((int) host), new TreeSet<>(List.of(host, 2_000 + host)));
+        }
+        QueryMemory little = new QueryMemory(400_000, 50_000, new SpillFolder(folder, 0));
+        try (QueryMemory.Room room = little.enter()) {
+            assertThat(rows(merged(List.of(source), true, room, "", Long.MAX_VALUE)))
+                    .hasSize(4_000)
+                    .isSortedAccordingTo(Comparator.comparingLong(Row::time));
+        }
+        assertThat(source.givenByScan).hasSizeLessThan(10);
     }
 
     @ParameterizedTest

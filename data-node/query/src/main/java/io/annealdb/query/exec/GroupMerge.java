@@ -1,33 +1,41 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.codec.ByteReader;
-import io.annealdb.query.Spill;
 import io.annealdb.query.SpilledBlocks;
+import io.annealdb.query.exec.BucketStore.Piece;
 import io.annealdb.query.partial.PickedRow;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /** Merges runs of groups: gives as many groups at a time as memory has room for, in order. */
 final class GroupMerge implements Iterator<HeldGroups> {
     private final Aggregation what;
     private final PickedRow beside;
-    private final Spill spill;
+    private final BucketStore store;
+    private final Predicate<GroupKey> staysOnDisk;
     private final boolean ascending;
     private final Queue<Cursor> cursors;
 
+    /**
+     * @param staysOnDisk whether a group has too many buckets for memory
+     */
     GroupMerge(
             Aggregation what,
             PickedRow beside,
-            Spill spill,
+            BucketStore store,
+            Predicate<GroupKey> staysOnDisk,
             List<SpilledBlocks> runs,
             boolean ascending) {
         this.what = what;
         this.beside = beside;
-        this.spill = spill;
+        this.store = store;
+        this.staysOnDisk = staysOnDisk;
         this.ascending = ascending;
         Comparator<Cursor> byKey = Comparator.comparing(Cursor::key);
         // What floats add up to depends on the order in which parts come.
@@ -57,15 +65,46 @@ final class GroupMerge implements Iterator<HeldGroups> {
         do {
             GroupKey key = cursors.element().key();
             int group = some.numbers().of(key);
-            while (!cursors.isEmpty() && cursors.element().key().equals(key)) {
-                Cursor cursor = cursors.remove();
-                some.states().merge(group, cursor.block.states(), cursor.group);
-                if (cursor.advance()) {
-                    cursors.add(cursor);
-                }
+            if (staysOnDisk.test(key)) {
+                some.leaveOnDisk(group, mergeOnDisk(key), store);
+            } else {
+                merge(key, some.states(), group);
             }
-        } while (!cursors.isEmpty() && some.heapBytes() < spill.bytesInMemory() / 2);
+        } while (!cursors.isEmpty() && some.heapBytes() < store.bytesInMemory() / 2);
         return some;
+    }
+
+    private void merge(GroupKey key, GroupStates into, int group) {
+        long before = into.heapBytes();
+        for (Cursor cursor = take(key); cursor != null; cursor = next(cursor, key)) {
+            into.merge(group, cursor.block.states(), cursor.group);
+            for (Piece piece : cursor.block.pieces(cursor.group)) {
+                into.merge(group, store.load(piece), 0);
+                store.checkRoom(into.heapBytes() - before);
+            }
+        }
+    }
+
+    private List<Piece> mergeOnDisk(GroupKey key) {
+        List<List<Piece>> runs = new ArrayList<>();
+        for (Cursor cursor = take(key); cursor != null; cursor = next(cursor, key)) {
+            List<Piece> pieces = cursor.block.pieces(cursor.group);
+            runs.add(pieces.isEmpty() ? store.save(cursor.block.states(), cursor.group) : pieces);
+        }
+        return PieceMerge.of(runs, store);
+    }
+
+    /** The first run that stands at a group; null if none does. */
+    private Cursor take(GroupKey key) {
+        return !cursors.isEmpty() && cursors.element().key().equals(key) ? cursors.remove() : null;
+    }
+
+    /** The same after one that was taken. */
+    private Cursor next(Cursor taken, GroupKey key) {
+        if (taken.advance()) {
+            cursors.add(taken);
+        }
+        return take(key);
     }
 
     /** Goes through one run. */
@@ -109,7 +148,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
             HeldGroups groups = new HeldGroups(what, beside);
             while (in.remaining() > 0) {
                 int next = groups.numbers().of(new GroupKey(what.tags(), in.readBlock()));
-                groups.states().load(next, in, spill);
+                store.read(in, groups, next);
             }
             return groups;
         }

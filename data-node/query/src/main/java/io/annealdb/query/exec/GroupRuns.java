@@ -4,7 +4,6 @@ import com.google.common.collect.Iterators;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.query.QueryException;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.partial.PickedRow;
@@ -19,8 +18,8 @@ import java.util.Map;
  * by key; {@link GroupMerge} reads all runs side by side. For one thread.
  */
 final class GroupRuns {
-    /** One group may be as large as so many times what is held before groups are written down. */
-    static final int LARGEST = 4;
+    /** A group of so many times what is held before groups are written down stays on disk. */
+    private static final int LONG = 2;
 
     /** What is read of each run at a time, as part of what the statement may hold. */
     private static final int BLOCK_SHARE = 1024;
@@ -31,31 +30,27 @@ final class GroupRuns {
     private final Aggregation what;
     private final PickedRow beside;
     private final Spill spill;
+    private final BucketStore store;
 
     /** Each has groups in order of their keys. */
     private List<SpilledBlocks> runs = new ArrayList<>();
 
-    /** What large groups take in all runs: read, they are in memory again. */
+    /**
+     * What large groups have taken in all runs, were they read; those written twice count twice.
+     */
     private final Map<GroupKey, Long> large = new HashMap<>();
+
+    private boolean anyLong;
 
     GroupRuns(Aggregation what, PickedRow beside, Spill spill) {
         this.what = what;
         this.beside = beside;
         this.spill = spill;
+        this.store = new BucketStore(what, beside, spill);
     }
 
-    /**
-     * Writes down all groups that have rows.
-     *
-     * @throws QueryException if memory would have no room for one of them
-     */
+    /** Writes down all groups that have rows. */
     void add(HeldGroups groups) {
-        for (int group = 0; group < groups.size(); group++) {
-            long bytes = groups.states().readBytes(group);
-            if (bytes > spill.bytesInMemory() / SpilledBlocks.MERGED_MAX) {
-                addLarge(groups.numbers().key(group), bytes);
-            }
-        }
         SpilledBlocks written = write(Iterators.singletonIterator(groups));
         if (written.size() > 0) {
             runs.add(written);
@@ -63,11 +58,20 @@ final class GroupRuns {
     }
 
     private void addLarge(GroupKey group, long bytes) {
-        if (large.merge(group, bytes, Long::sum) > LARGEST * spill.bytesInMemory()) {
-            throw QueryException.tooCostly(
-                    "the time buckets of one group, or the points picked in it, take more than the %d MB that a query may hold of them: ask for less time, longer buckets, or fewer points"
-                            .formatted(LARGEST * spill.bytesInMemory() >> 20));
-        }
+        anyLong |= isLong(large.merge(group, bytes, Long::sum));
+    }
+
+    private boolean isLong(long bytes) {
+        return what.times().interval() > 0 && bytes / LONG > spill.bytesInMemory();
+    }
+
+    private boolean staysOnDisk(GroupKey group) {
+        return anyLong && isLong(large.getOrDefault(group, 0L));
+    }
+
+    /** Whether {@link #merged}, once it is called, gives a group that is not in memory. */
+    boolean hasLongGroups() {
+        return anyLong;
     }
 
     /**
@@ -91,7 +95,7 @@ final class GroupRuns {
     }
 
     private GroupMerge merge(List<SpilledBlocks> some, boolean ascending) {
-        return new GroupMerge(what, beside, spill, some, ascending);
+        return new GroupMerge(what, beside, store, this::staysOnDisk, some, ascending);
     }
 
     /**
@@ -112,10 +116,12 @@ final class GroupRuns {
         KeySort.sort(keys, GroupKey::bytes);
         for (GroupKey key : keys) {
             int group = groups.numbers().find(key);
-            if (groups.states().hasRows(group)) {
+            if (groups.states().hasRows(group) || !groups.pieces(group).isEmpty()) {
                 ByteWriter record = run.record();
                 record.writeBlock(key.bytes());
-                groups.states().save(group, record, spill);
+                for (BucketStore.Piece piece : store.write(groups, group, record)) {
+                    addLarge(key, piece.heapBytes());
+                }
             }
         }
     }

@@ -1,13 +1,11 @@
 package io.annealdb.query.exec;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
-import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
@@ -37,11 +35,8 @@ final class GroupStates {
 
     private static final int SLOT_BYTES = 50;
 
-    /**
-     * Part of what a statement may hold from which on a group is large: so much of each run of
-     * groups may be in memory when these are merged.
-     */
-    private static final int LARGE = SpilledBlocks.MERGED_MAX;
+    /** What a state that keeps values or points takes for a bucket, beside these. */
+    private static final int KEEPER_BYTES = 250;
 
     /** Of several points of a bucket; as in InfluxDB also where buckets go back in time. */
     private static final Comparator<PartialAggregate.Result> BY_TIME =
@@ -51,7 +46,6 @@ final class GroupStates {
     private final Buckets buckets;
     private final BucketFinder finder;
     private final List<PartialAggregate> states = new ArrayList<>();
-    private final boolean picks; // several points a bucket
     private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
     /**
@@ -61,7 +55,6 @@ final class GroupStates {
         this.what = what;
         this.buckets = new Buckets(what.times().ascending());
         this.finder = new BucketFinder(what.times().buckets());
-        this.picks = Iterables.any(what.calls(), Aggregate::keepsTimes);
         for (Aggregate call : what.calls()) {
             states.add(
                     call.argument().field()
@@ -76,26 +69,13 @@ final class GroupStates {
         return (BUCKET_BYTES + (long) SLOT_BYTES * states.size()) * buckets.size() + valueBytes();
     }
 
-    /** What a group takes that is in memory again when it is read after it was written down. */
-    long readBytes(int group) {
-        long bytes = (BUCKET_BYTES + (long) SLOT_BYTES * states.size()) * buckets.count(group);
-        if (picks) {
-            for (int slot : buckets.of(group)) {
-                for (PartialAggregate state : states) {
-                    bytes += state == null ? 0 : state.pickedBytes(slot);
-                }
-            }
-        }
-        return bytes;
-    }
-
-    /** The part of it that is points, of all groups. */
-    long pickedBytes() {
+    /** What the points take that are picked in a bucket, on average. */
+    long pickedBytesOfBucket() {
         long bytes = 0;
         for (PartialAggregate state : states) {
             bytes += state == null ? 0 : state.pickedBytes();
         }
-        return bytes;
+        return bytes / Math.max(1, buckets.size());
     }
 
     private long valueBytes() {
@@ -184,14 +164,10 @@ final class GroupStates {
         return (PortablePartial) states.get(call);
     }
 
-    /** Whether each call has a result in some bucket of a group. */
-    boolean hasAllResults(int group) {
-        int[] slots = buckets.of(group);
-        return states.stream()
-                .allMatch(
-                        state ->
-                                Arrays.stream(slots)
-                                        .anyMatch(slot -> !state.results(slot).isEmpty()));
+    /** Whether a call, by its place, has a result in some bucket of a group. */
+    boolean hasResult(int group, int call) {
+        return Arrays.stream(buckets.of(group))
+                .anyMatch(slot -> !states.get(call).results(slot).isEmpty());
     }
 
     /** For another node; only of an aggregation that can be sent. */
@@ -206,7 +182,7 @@ final class GroupStates {
         }
     }
 
-    /** Fills a group that is empty. */
+    /** Adds buckets that the group does not have. */
     void read(int group, ByteReader in) {
         for (int left = in.readCount(in.remaining(), "buckets"); left > 0; left--) {
             int slot = buckets.slot(group, in.readLong());
@@ -220,22 +196,38 @@ final class GroupStates {
         return buckets.any(group);
     }
 
-    /** Writes a group for {@link #load}; the values of a large one apart from all others. */
-    void save(int group, ByteWriter out, Spill spill) {
-        int[] slots = buckets.of(group);
-        boolean large = spillable(slots) > spill.bytesInMemory() / LARGE;
-        out.writeUnsigned(slots.length);
-        for (int slot : slots) {
-            out.writeLong(buckets.start(slot));
-            for (PartialAggregate state : states) {
-                if (state != null) {
-                    if (large) {
-                        state.spill(slot, spill);
-                    }
-                    state.save(slot, out);
+    /** The slots of a group, in the order of the answer. */
+    int[] inOrder(int group) {
+        return buckets.inOrder(group);
+    }
+
+    /** Where the bucket of a slot begins. */
+    long start(int slot) {
+        return buckets.start(slot);
+    }
+
+    /**
+     * Writes a bucket for {@link #load}.
+     *
+     * @param apartFrom so many bytes of a call's values go to the disk by themselves
+     * @return what it takes once it is loaded, about
+     */
+    long save(int slot, ByteWriter out, Spill spill, long apartFrom) {
+        long bytes = BUCKET_BYTES - out.size();
+        out.writeLong(buckets.start(slot));
+        for (PartialAggregate state : states) {
+            if (state != null) {
+                long values = state.spillable(slot);
+                if (values > 0 && values >= apartFrom) {
+                    state.spill(slot, spill);
+                    values = 0;
                 }
+                state.save(slot, out);
+                bytes += SLOT_BYTES + values + state.pickedBytes(slot);
+                bytes += state instanceof PortablePartial ? 0 : KEEPER_BYTES;
             }
         }
+        return bytes + out.size();
     }
 
     /** As {@link PartialAggregate#streamLongLists}. */
@@ -247,7 +239,8 @@ final class GroupStates {
         }
     }
 
-    private long spillable(int[] slots) {
+    /** What the values of some buckets take that can go to the disk by themselves. */
+    long spillable(int[] slots) {
         long bytes = 0;
         for (PartialAggregate state : states) {
             for (int i = 0; state != null && i < slots.length; i++) {
@@ -257,14 +250,12 @@ final class GroupStates {
         return bytes;
     }
 
-    /** Fills a group that is empty. */
+    /** Adds a bucket that the group does not have. */
     void load(int group, ByteReader in, Spill spill) {
-        for (int left = in.readCount(in.remaining(), "buckets"); left > 0; left--) {
-            int slot = buckets.slot(group, in.readLong());
-            for (PartialAggregate state : states) {
-                if (state != null) {
-                    state.load(slot, in, spill);
-                }
+        int slot = buckets.slot(group, in.readLong());
+        for (PartialAggregate state : states) {
+            if (state != null) {
+                state.load(slot, in, spill);
             }
         }
     }
@@ -287,11 +278,16 @@ final class GroupStates {
     /** Takes in what a group has come to over other rows, in states of the same statement. */
     void merge(int group, GroupStates others, int otherGroup) {
         for (int slot : others.buckets.of(otherGroup)) {
-            int here = buckets.slot(group, others.buckets.start(slot));
-            for (int call = 0; call < states.size(); call++) {
-                if (states.get(call) != null) {
-                    states.get(call).merge(here, others.states.get(call), slot);
-                }
+            mergeBucket(group, others, slot);
+        }
+    }
+
+    /** The same of one of their slots. */
+    void mergeBucket(int group, GroupStates others, int slot) {
+        int here = buckets.slot(group, others.buckets.start(slot));
+        for (int call = 0; call < states.size(); call++) {
+            if (states.get(call) != null) {
+                states.get(call).merge(here, others.states.get(call), slot);
             }
         }
     }

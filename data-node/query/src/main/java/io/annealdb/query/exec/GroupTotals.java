@@ -1,5 +1,8 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -11,6 +14,7 @@ import io.annealdb.query.HeldBytes;
 import io.annealdb.query.Holding;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
+import io.annealdb.query.exec.HeldGroups.Stretch;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.Collection;
@@ -161,11 +165,11 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     /**
-     * Whether groups would be as large again when they are read: then writing them gains nothing.
+     * Whether buckets would be as large again when they are read: then writing them gains nothing.
      */
     private boolean hasFewLarge() {
-        return groups().states().pickedBytes() / Math.max(1, groups().size())
-                > holding.spill().bytesInMemory() / GroupRuns.LARGEST;
+        return groups().states().pickedBytesOfBucket()
+                > holding.spill().bytesInMemory() / BucketStore.LARGEST;
     }
 
     private void writeDown() {
@@ -223,10 +227,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private void merge(HeldGroups others) {
         for (int other = 0; other < others.size(); other++) {
             GroupKey key = others.numbers().key(other);
-            int here = closed ? groups().numbers().find(key) : groups().numbers().of(key);
-            if (here >= 0) {
-                groups().states().merge(here, others.states(), other);
-                notice();
+            for (Stretch stretch : others.stretches(other)) {
+                int here = closed ? groups().numbers().find(key) : groups().numbers().of(key);
+                if (here >= 0) {
+                    groups().states().merge(here, stretch.states(), stretch.group());
+                    notice();
+                }
             }
         }
     }
@@ -268,18 +274,33 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return read().keys();
     }
 
-    /** The results of an aggregate in a group, in the order of the answer, before filling. */
-    public List<CallPoint> points(GroupKey group, Aggregate call, boolean alone) {
+    /**
+     * The results of an aggregate in a group, in the order of the answer, before filling: in parts,
+     * each computed when it is asked for.
+     */
+    public List<List<CallPoint>> points(GroupKey group, Aggregate call, boolean alone) {
+        return Lists.transform(
+                stretches(group), stretch -> stretch.states().points(stretch.group(), call, alone));
+    }
+
+    private List<Stretch> stretches(GroupKey group) {
         HeldGroups holder = read().holderOf(group);
         int number = holder.numbers().find(group);
-        return number < 0 ? List.of() : holder.states().points(number, call, alone);
+        return number < 0 ? List.of() : holder.stretches(number);
     }
 
     /** As {@link GroupStates#eachPoint}. */
     public Iterator<CallPoint> eachPoint(GroupKey group, Aggregate call) {
-        HeldGroups holder = read().holderOf(group);
-        int number = holder.numbers().find(group);
-        return number < 0 ? Collections.emptyIterator() : holder.states().eachPoint(number, call);
+        return Iterators.concat(
+                Iterators.transform(
+                        stretches(group).iterator(),
+                        stretch -> stretch.states().eachPoint(stretch.group(), call)));
+    }
+
+    /** Whether a group may have too many buckets for memory, and so for {@link #results}. */
+    public boolean hasLongGroups() {
+        read();
+        return runs != null && runs.hasLongGroups();
     }
 
     /** As {@link GroupStates#results}. */
@@ -292,7 +313,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /** Whether each call has a result in the only group. */
     public boolean hasAllResults() {
         HeldGroups all = read().groups();
-        return IntStream.range(0, all.size()).anyMatch(all.states()::hasAllResults);
+        return all.size() > 0
+                && IntStream.range(0, what.calls().size()).allMatch(call -> hasResult(all, call));
+    }
+
+    private static boolean hasResult(HeldGroups all, int call) {
+        return Iterables.any(
+                all.stretches(0), stretch -> stretch.states().hasResult(stretch.group(), call));
     }
 
     /** When the point came that a call has picked in a group, as far as memory has it. */
@@ -310,17 +337,19 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /**
      * In parts, each with some of the groups and made when it is asked for; at least one.
      *
-     * @param partBytes a part ends behind the group with which it is so long
+     * @param partBytes a part ends after the group, or the stretch of one, with which it is so long
      */
     public Iterator<byte[]> encode(int partBytes) {
         ReadGroups all = read();
         ReadGroups.Numbers numbers = all.numbers();
         return new Iterator<>() {
             private boolean begun;
+            private GroupKey key;
+            private Iterator<Stretch> rest = Collections.emptyIterator(); // of that group
 
             @Override
             public boolean hasNext() {
-                return !begun || numbers.hasNext();
+                return !begun || rest.hasNext() || numbers.hasNext();
             }
 
             @Override
@@ -331,9 +360,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 begun = true;
                 holding.accept(0);
                 ByteWriter out = new ByteWriter(1 << 12);
-                while (numbers.hasNext() && out.size() < partBytes) {
-                    int group = numbers.next();
-                    write(all.groups(), group, out);
+                while (hasNext() && out.size() < partBytes) {
+                    if (!rest.hasNext()) {
+                        int group = numbers.next();
+                        key = all.groups().numbers().key(group);
+                        rest = all.groups().stretches(group).iterator();
+                    }
+                    write(key, rest.next(), out);
                 }
                 out.writeByte(0);
                 return out.toBytes();
@@ -341,11 +374,10 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         };
     }
 
-    private static void write(HeldGroups groups, int group, ByteWriter out) {
-        GroupKey key = groups.numbers().key(group);
+    private static void write(GroupKey key, Stretch stretch, ByteWriter out) {
         out.writeByte(1);
         key.write(out);
-        groups.states().write(group, out);
+        stretch.states().write(stretch.group(), out);
     }
 
     /**

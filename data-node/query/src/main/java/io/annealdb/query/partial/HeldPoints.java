@@ -10,6 +10,9 @@ import java.util.Arrays;
  * wanted: the latest in memory, others where a {@link Spill} has them.
  */
 final class HeldPoints {
+    /** A value, its time, and its place in the copy that a result is selected from. */
+    static final int POINT_BYTES = 3 * Long.BYTES;
+
     /** Read at once. */
     private static final int PIECE_POINTS = 1 << 14;
 
@@ -27,6 +30,7 @@ final class HeldPoints {
     private long[] numbers = {};
     private long[] times = {};
     private Object[][] beside; // null where nothing stands there
+    private long besideBytes; // of what stands there
     private int size;
     private Spill spill;
     private long[] segments = {};
@@ -43,6 +47,7 @@ final class HeldPoints {
         if (others != null) {
             beside = beside == null ? new Object[numbers.length][] : beside;
             beside[size] = others;
+            besideBytes += size > 0 && beside[size - 1] == others ? 0 : Values.heapBytes(others);
         }
         numbers[size] = number;
         times[size++] = time;
@@ -58,6 +63,7 @@ final class HeldPoints {
             System.arraycopy(others.beside, 0, beside, size, others.size);
         }
         size += others.size;
+        besideBytes += others.besideBytes;
         for (int at = 0; at < others.segmentsEnd; at += SEGMENT) {
             spill = others.spill;
             addSegment(others.segments[at], others.segments[at + 1]);
@@ -98,8 +104,9 @@ final class HeldPoints {
         return count[0];
     }
 
-    int countInMemory() {
-        return size;
+    /** What those in memory take, about. */
+    long heapBytes() {
+        return (long) POINT_BYTES * size + besideBytes;
     }
 
     /** Whether some are on disk. */
@@ -121,6 +128,7 @@ final class HeldPoints {
             numbers = new long[0];
             times = numbers;
             beside = null;
+            besideBytes = 0;
             size = 0;
         }
     }

@@ -15,9 +15,6 @@ import java.util.List;
  * too many, and the one that is wanted is selected instead of sorting all.
  */
 final class NumbersPartial implements PartialAggregate {
-    /** A value, its time, and its place in the copy that a result is selected from. */
-    private static final int POINT_BYTES = 3 * Long.BYTES;
-
     private static final int AT_ONCE_MIN = 64;
 
     enum Finish {
@@ -35,8 +32,7 @@ final class NumbersPartial implements PartialAggregate {
     /** By slot; numbers as {@link Values#ordered} has them. */
     private final List<HeldPoints> points = new ArrayList<>();
 
-    private long countInMemory;
-    private long besideBytes; // of what stands beside those
+    private long valueBytes;
 
     /** So many may be looked at together; once some are on disk not all. */
     private int atOnce = Integer.MAX_VALUE;
@@ -68,35 +64,34 @@ final class NumbersPartial implements PartialAggregate {
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         HeldPoints here = at(slot);
         Column column = run.columns()[columnIndex];
-        int before = here.countInMemory();
+        long before = here.heapBytes();
         Object[] others = null;
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
                 if (withBeside && (others == null || !beside.ofTags())) {
                     others = beside.at(run, row);
-                    besideBytes += Values.heapBytes(others);
                 }
                 here.add(ordered(column.bits()[row]), run.times()[row], others);
             }
         }
-        countInMemory += here.countInMemory() - before;
+        valueBytes += here.heapBytes() - before;
     }
 
     @Override
     public long valueBytes() {
-        return countInMemory * POINT_BYTES + besideBytes;
+        return valueBytes;
     }
 
     @Override
     public long spillable(int slot) {
-        return slot < points.size() ? (long) points.get(slot).countInMemory() * POINT_BYTES : 0;
+        return slot < points.size() ? points.get(slot).heapBytes() : 0;
     }
 
     @Override
     public void spill(int slot, Spill spill) {
         if (slot < points.size()) {
             HeldPoints here = points.get(slot);
-            countInMemory -= here.countInMemory();
+            valueBytes -= here.heapBytes();
             here.spillTo(spill);
             lookAtFewer(here, spill);
         }
@@ -108,7 +103,9 @@ final class NumbersPartial implements PartialAggregate {
                     (int)
                             Math.min(
                                     atOnce,
-                                    Math.max(AT_ONCE_MIN, spill.bytesInMemory() / POINT_BYTES));
+                                    Math.max(
+                                            AT_ONCE_MIN,
+                                            spill.bytesInMemory() / HeldPoints.POINT_BYTES));
         }
     }
 
@@ -121,7 +118,7 @@ final class NumbersPartial implements PartialAggregate {
     public void load(int slot, ByteReader in, Spill spill) {
         HeldPoints here = at(slot);
         here.load(in, withBeside, spill);
-        countInMemory += here.countInMemory();
+        valueBytes += here.heapBytes();
         lookAtFewer(here, spill);
     }
 
@@ -138,7 +135,7 @@ final class NumbersPartial implements PartialAggregate {
         if (otherSlot < others.points.size()) {
             HeldPoints theirs = others.points.get(otherSlot);
             at(slot).addAll(theirs);
-            countInMemory += theirs.countInMemory();
+            valueBytes += theirs.heapBytes();
             atOnce = Math.min(atOnce, others.atOnce);
         }
     }

@@ -6,6 +6,7 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,6 +17,9 @@ import java.util.List;
 final class SamplePartial implements PartialAggregate {
     /** A point, and its place in a list. */
     private static final int POINT_BYTES = 48;
+
+    /** Beyond twice those that are wanted, so many points are not worth a sort. */
+    private static final int SPARE_POINTS = 8;
 
     private record Drawn(long lot, Object value, long time, Object[] beside) {
         long heapBytes() {
@@ -29,6 +33,10 @@ final class SamplePartial implements PartialAggregate {
     private final int size;
     private final PickedRow beside;
     private final List<List<Drawn>> drawn = new ArrayList<>();
+
+    /** The slots whose lists begin with enough points, by their lots: no higher lot is drawn. */
+    private final BitSet full = new BitSet();
+
     private long valueBytes;
 
     SamplePartial(int size, PickedRow beside) {
@@ -42,17 +50,13 @@ final class SamplePartial implements PartialAggregate {
         List<Drawn> here = at(slot);
         long series = run.series().hashCode();
         for (int row = from; row < to; row++) {
-            if (column.has(row)) {
-                long time = run.times()[row];
-                Drawn point =
-                        new Drawn(
-                                lot(time, series),
-                                Values.of(column, row),
-                                time,
-                                beside.at(run, row));
+            long time = run.times()[row];
+            long lot = lot(time, series);
+            if (column.has(row) && !(full.get(slot) && lot > here.get(size - 1).lot())) {
+                Drawn point = new Drawn(lot, Values.of(column, row), time, beside.at(run, row));
                 here.add(point);
                 valueBytes += point.heapBytes();
-                shrink(here);
+                shrink(slot);
             }
         }
     }
@@ -93,9 +97,11 @@ final class SamplePartial implements PartialAggregate {
     }
 
     /** Lets go of what cannot be drawn any more, now and then. */
-    private void shrink(List<Drawn> here) {
-        if (here.size() > 2L * size + 1_000) {
+    private void shrink(int slot) {
+        List<Drawn> here = drawn.get(slot);
+        if (here.size() > 2L * size + SPARE_POINTS) {
             keepBest(here);
+            full.set(slot);
         }
     }
 
@@ -145,7 +151,7 @@ final class SamplePartial implements PartialAggregate {
         if (otherSlot < theirs.size()) {
             at(slot).addAll(theirs.get(otherSlot));
             valueBytes += heapBytes(theirs.get(otherSlot));
-            shrink(at(slot));
+            shrink(slot);
         }
     }
 

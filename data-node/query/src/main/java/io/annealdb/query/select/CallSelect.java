@@ -206,7 +206,7 @@ final class CallSelect extends SelectRun {
             return call ->
                     call.listsValues()
                             ? CallPoints.of(totals.eachPoint(group, call), 0, 0)
-                            : CallPoints.of(totals.points(group, call, alone));
+                            : CallPoints.ofParts(totals.points(group, call, alone));
         }
         if (bound.aggregates().isEmpty()) {
             return call -> CallPoints.of(List.of());
@@ -368,7 +368,7 @@ final class CallSelect extends SelectRun {
             return Optional.empty();
         }
         Iterator<GroupKey> groups = groups();
-        if (totals == null) {
+        if (totals == null || totals.hasLongGroups()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -1,6 +1,7 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterables;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -177,7 +178,9 @@ final class TimeParts {
                     @Override
                     protected CallPoint computeNext() {
                         while (!ofPart.hasNext() && hasPart(next)) {
-                            ofPart = part(next++).points(group, plain(call), false).iterator();
+                            ofPart =
+                                    Iterables.concat(part(next++).points(group, plain(call), false))
+                                            .iterator();
                         }
                         return ofPart.hasNext() ? ofPart.next() : endOfData();
                     }

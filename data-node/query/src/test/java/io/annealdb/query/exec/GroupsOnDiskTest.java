@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -75,7 +76,7 @@ class GroupsOnDiskTest {
                 .forEachRemaining(
                         key -> {
                             for (Aggregate call : what.calls()) {
-                                totals.points(key, call, false)
+                                Iterables.concat(totals.points(key, call, false))
                                         .forEach(
                                                 point ->
                                                         all.add(
@@ -165,7 +166,7 @@ class GroupsOnDiskTest {
             List<Object> found = new ArrayList<>();
             all.keys()
                     .forEachRemaining(
-                            key -> found.add(all.points(key, call, false).get(0).value()));
+                            key -> found.add(all.points(key, call, false).get(0).get(0).value()));
             values.values().forEach(Collections::sort);
             assertThat(found)
                     .isEqualTo(

@@ -19,11 +19,10 @@ import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -74,8 +73,8 @@ public final class BlockFile extends PinnedFile {
     private final SeriesNumbering numbering; // null if the index was read at once
     private final Shape[] shapes;
 
-    /** The section as it is: decoded it would take twenty times as much, in each open file. */
-    private final byte[] measurements;
+    /** The section as it is stored: decoded it would take many times as much, in each open file. */
+    private final Sections.Packed measurements;
 
     /** Where the blocks lie; null until somebody asks, in a file of very many series. */
     private volatile BlockIndex index;
@@ -110,8 +109,8 @@ public final class BlockFile extends PinnedFile {
             this.numbering = numbering;
             shapes = BlockIndex.shapes(section(Sections.INDEX));
         }
-        this.measurements = section(Sections.MEASUREMENTS).raw();
-        measurements(); // a file whose section is malformed is not opened
+        this.measurements = section(Sections.MEASUREMENTS);
+        forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
     }
 
     private BlockIndex readIndex(SeriesNumbering numbers) throws IOException {
@@ -380,9 +379,9 @@ public final class BlockFile extends PinnedFile {
         return index().numbers;
     }
 
-    /** Fields of each measurement; decoded for each call. */
-    public Map<String, Set<Shape.Column>> measurements() {
-        return BlockIndex.measurements(measurements, shapes);
+    /** Gives each measurement with each of its shapes; decoded for each call. */
+    public void forEachShape(BiConsumer<String, Shape> visitor) {
+        BlockIndex.forEachShape(measurements, shapes, visitor);
     }
 
     /** The sums of the file's own values. */

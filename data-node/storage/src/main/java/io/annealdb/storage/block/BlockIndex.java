@@ -9,11 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import org.roaringbitmap.RoaringBitmap;
 import org.roaringbitmap.RoaringBitmapWriter;
 
@@ -217,23 +216,21 @@ final class BlockIndex {
         }
     }
 
-    /** Fields of each measurement. */
-    static Map<String, Set<Shape.Column>> measurements(byte[] section, Shape[] shapes) {
-        ByteReader in = new ByteReader(section, 0, section.length);
-        Map<String, Set<Shape.Column>> found = new HashMap<>();
-        int count = in.readCount(in.remaining(), "measurements");
-        for (int i = 0; i < count; i++) {
-            Set<Shape.Column> fields =
-                    found.computeIfAbsent(in.readText(), name -> new LinkedHashSet<>());
-            int numbers = in.readCount(shapes.length, "shapes");
-            for (int n = 0; n < numbers; n++) {
-                Shape shape = shapes[in.readCount(shapes.length - 1L, "shapes")];
-                if (shape != null) {
-                    fields.addAll(shape.columns());
+    /** Gives each measurement with each of its shapes. */
+    static void forEachShape(
+            Sections.Packed measurements, Shape[] shapes, BiConsumer<String, Shape> visitor) {
+        try (SectionReader in = new SectionReader(measurements)) {
+            for (int left = in.readCount("measurements"); left > 0; left--) {
+                String name = in.readText();
+                for (int more = in.readCount("shapes"); more > 0; more--) {
+                    ByteReader number = in.next(SectionReader.NUMBER_BYTES);
+                    Shape shape = shapes[number.readCount(shapes.length - 1L, "shapes")];
+                    if (shape != null) {
+                        visitor.accept(name, shape);
+                    }
                 }
             }
         }
-        return found;
     }
 
     int seriesCount() {

@@ -11,21 +11,22 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** Gathers what the footer says of the blocks, in the order in which they are written. */
 final class FooterBuilder implements Closeable {
     private final SectionBytes seriesBytes = new SectionBytes();
     private final SectionBytes indexBytes = new SectionBytes();
+    private final SectionBytes measurementBytes = new SectionBytes();
     private final StatisticsPieces.Builder statistics = new StatisticsPieces.Builder();
     private final ByteWriter series = seriesBytes.out();
     private final ByteWriter index = indexBytes.out();
 
     private final TreeMap<Integer, Shape> shapes = new TreeMap<>();
-    private final Map<String, BitSet> shapesOfMeasurement = new TreeMap<>();
+    private final BitSet shapesOfMeasurement = new BitSet();
+    private String measurement; // of the last series; null before the first
+    private int measurementCount;
     private SeriesKey lastSeries;
-    private BitSet shapesOfSeries; // of its measurement
     private int seriesCount;
     private int blocksOfSeries;
     private int blockCount;
@@ -49,11 +50,26 @@ final class FooterBuilder implements Closeable {
         series.writeUnsigned(bytes.length - shared);
         series.writeBytes(bytes, shared, bytes.length);
         if (lastSeries == null || !key.startsAs(lastSeries)) {
-            shapesOfSeries =
-                    shapesOfMeasurement.computeIfAbsent(key.measurement(), m -> new BitSet());
+            String name = key.measurement();
+            if (!name.equals(measurement)) {
+                endMeasurement();
+                measurement = name;
+            }
         }
         lastSeries = key;
         seriesCount++;
+    }
+
+    private void endMeasurement() throws IOException {
+        if (measurement != null) {
+            ByteWriter out = measurementBytes.out();
+            out.writeText(measurement);
+            out.writeUnsigned(shapesOfMeasurement.cardinality());
+            shapesOfMeasurement.stream().forEach(out::writeUnsigned);
+            shapesOfMeasurement.clear();
+            measurementCount++;
+            measurementBytes.written();
+        }
     }
 
     private void endSeries() {
@@ -65,8 +81,8 @@ final class FooterBuilder implements Closeable {
 
     /** Adds a block of the series that has begun. */
     void block(ShapeBuffer block, int length) throws IOException {
-        if (!shapesOfSeries.get(block.shapeNumber)) {
-            shapesOfSeries.set(block.shapeNumber);
+        if (!shapesOfMeasurement.get(block.shapeNumber)) {
+            shapesOfMeasurement.set(block.shapeNumber);
             shapes.put(block.shapeNumber, block.shape);
         }
         long first = block.times[0];
@@ -97,12 +113,11 @@ final class FooterBuilder implements Closeable {
 
     Sections.Packed[] sections(StampTable stamps, DigestGrid grid) throws IOException {
         endSeries();
-        ByteWriter count = new ByteWriter(16);
-        count.writeUnsigned(seriesCount);
+        endMeasurement();
         Sections.Packed[] sections = new Sections.Packed[Sections.COUNT];
-        sections[Sections.SERIES] = seriesBytes.end(count);
+        sections[Sections.SERIES] = seriesBytes.end(count(seriesCount));
         sections[Sections.INDEX] = indexBytes.end(indexHead());
-        sections[Sections.MEASUREMENTS] = Sections.pack(measurementSection());
+        sections[Sections.MEASUREMENTS] = measurementBytes.end(count(measurementCount));
         sections[Sections.STATISTICS] = statistics.end();
         sections[Sections.STAMPS] = Sections.pack(stampSection(stamps));
         sections[Sections.DIGEST] = Sections.pack(grid.encode());
@@ -125,16 +140,10 @@ final class FooterBuilder implements Closeable {
         return out;
     }
 
-    private byte[] measurementSection() {
-        ByteWriter out = new ByteWriter(256);
-        out.writeUnsigned(shapesOfMeasurement.size());
-        shapesOfMeasurement.forEach(
-                (measurement, numbers) -> {
-                    out.writeText(measurement);
-                    out.writeUnsigned(numbers.cardinality());
-                    numbers.stream().forEach(out::writeUnsigned);
-                });
-        return out.toBytes();
+    private static ByteWriter count(int count) {
+        ByteWriter out = new ByteWriter(16);
+        out.writeUnsigned(count);
+        return out;
     }
 
     private static byte[] stampSection(StampTable stamps) {
@@ -164,7 +173,8 @@ final class FooterBuilder implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (seriesBytes) {
+        try (seriesBytes;
+                measurementBytes) {
             indexBytes.close();
         }
     }

@@ -11,6 +11,8 @@ import io.annealdb.storage.block.BlockFileScrub;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -88,9 +90,15 @@ final class BlockFileInspection {
         findings.holdsTimes(summary.minTime(), summary.maxTime());
         findings.holds("leastStamp", summary.minStamp().toString());
         findings.holds("highestStamp", summary.maxStamp().toString());
+        Map<String, Set<Shape.Column>> measurements = new HashMap<>();
+        file.forEachShape(
+                (name, shape) ->
+                        measurements
+                                .computeIfAbsent(name, first -> new LinkedHashSet<>())
+                                .addAll(shape.columns()));
         findings.holds(
                 "measurements",
-                file.measurements().entrySet().stream()
+                measurements.entrySet().stream()
                         .map(BlockFileInspection::fields)
                         .sorted()
                         .toList());

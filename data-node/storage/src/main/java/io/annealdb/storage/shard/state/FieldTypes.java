@@ -41,6 +41,13 @@ public final class FieldTypes {
     /** What was added since a renewal began; null if none is under way. */
     private FieldTypes since;
 
+    /**
+     * What the measurement that came last began with, and the same as its fields; null at first.
+     */
+    private List<Shape.Column> lastColumns;
+
+    private Map<String, Set<FieldType>> lastFields;
+
     public FieldTypes(FieldInterner interner) {
         this.interner = interner;
     }
@@ -100,8 +107,14 @@ public final class FieldTypes {
         forget(measurement);
         for (ShardFile file : files) {
             if (!isDropped(measurement, file.file().summary().maxStamp())) {
-                Collection<Shape.Column> columns = file.file().measurements().get(measurement);
-                add(measurement, columns == null ? List.of() : columns);
+                file.file()
+                        .forEachShape(
+                                (name, shape) ->
+                                        add(
+                                                name,
+                                                name.equals(measurement)
+                                                        ? shape.columns()
+                                                        : List.of()));
             }
         }
         add(measurement, cached);
@@ -119,11 +132,10 @@ public final class FieldTypes {
     public void addAll(ShardFile file) {
         Stamp last = file.file().summary().maxStamp();
         file.file()
-                .measurements()
-                .forEach(
-                        (measurement, columns) -> {
+                .forEachShape(
+                        (measurement, shape) -> {
                             if (!isDropped(measurement, last)) {
-                                add(measurement, columns);
+                                add(measurement, shape.columns());
                             }
                         });
         intern();
@@ -138,14 +150,40 @@ public final class FieldTypes {
         if (since != null) {
             since.add(measurement, columns);
         }
+        if (!columns.isEmpty() && !has(measurement)) {
+            beginChange();
+            measurements.put(interner.measurement(measurement), firstFields(columns));
+            return;
+        }
         for (Shape.Column column : columns) {
             Set<FieldType> types = types(measurement, column.name());
             if (types == null || !types.contains(column.type())) {
-                Set<FieldType> more = EnumSet.of(column.type());
-                more.addAll(types == null ? Set.of() : types);
-                changing(measurement).put(column.name(), more);
+                changing(measurement).put(column.name(), with(types, column.type()));
             }
         }
+    }
+
+    /** Shared at once: where each series is a measurement, as Graphite's are, most are alike. */
+    private Map<String, Set<FieldType>> firstFields(Collection<Shape.Column> columns) {
+        if (!columns.equals(lastColumns)) {
+            Map<String, Set<FieldType>> fields = new TreeMap<>();
+            columns.forEach(
+                    column ->
+                            fields.put(
+                                    column.name(), with(fields.get(column.name()), column.type())));
+            lastColumns = List.copyOf(columns);
+            lastFields = interner.fields(fields);
+        }
+        return lastFields;
+    }
+
+    /**
+     * @param types null for none
+     */
+    private static Set<FieldType> with(Set<FieldType> types, FieldType type) {
+        Set<FieldType> more = EnumSet.of(type);
+        more.addAll(types == null ? Set.of() : types);
+        return more;
     }
 
     private void beginChange() {

@@ -7,6 +7,7 @@ import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.merge.ColumnArrays;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.SeriesMerge;
@@ -15,7 +16,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Reads a whole block file again:
@@ -134,10 +134,9 @@ public final class BlockFileScrub {
         }
         Shape shape = file.shape(block);
         Shape.Column[] lanes = shape.columns().toArray(Shape.Column[]::new);
-        int[] columns = IntStream.range(0, lanes.length).toArray();
         merge.start(
                 lanes,
-                List.of(reader.run(block, columns)),
+                List.of(reader.run(block, Feed.ofAll(lanes.length))),
                 List.of(),
                 true,
                 true,

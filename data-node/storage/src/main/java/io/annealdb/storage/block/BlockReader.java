@@ -5,6 +5,7 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.merge.ColumnArrays;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.StampTable;
 import java.io.EOFException;
@@ -50,8 +51,8 @@ public final class BlockReader {
     }
 
     /** A run over one block, which is read when a merge comes to it. */
-    public Run run(int block, int[] columnsOfLanes) {
-        return new BlockRun(this, block, columnsOfLanes);
+    public Run run(int block, Feed feed) {
+        return new BlockRun(this, block, feed);
     }
 
     /**

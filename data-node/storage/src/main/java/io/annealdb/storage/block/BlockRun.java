@@ -2,22 +2,21 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.Run;
 
 /** One block of a file, of which the columns asked for are decoded. */
 final class BlockRun extends Run {
     private final BlockFile file;
     private final int block;
-    private final int[] columns;
     private final BlockReader reader;
     private BlockDecoder decoder;
 
-    BlockRun(BlockReader reader, int block, int[] columns) {
-        super(reader.file().minTime(block), reader.file().maxTime(block));
+    BlockRun(BlockReader reader, int block, Feed feed) {
+        super(feed, reader.file().minTime(block), reader.file().maxTime(block));
         this.reader = reader;
         this.file = reader.file();
         this.block = block;
-        this.columns = columns;
     }
 
     @Override
@@ -27,15 +26,13 @@ final class BlockRun extends Run {
 
     @Override
     public SeriesSummary.Column[] summary() {
-        return reader.statistics(block, columns);
+        return reader.statistics(block, feed.byLane());
     }
 
     @Override
     protected void load(boolean whole) {
         decoder = reader.decoder(block);
         size = file.rows(block);
-        bits = new long[columns.length][];
-        texts = new byte[columns.length][][];
         try {
             keys = whole ? reader.arrays().take(size) : reader.arrays().takeAtLeast(size);
             decoder.times(keys);
@@ -45,18 +42,15 @@ final class BlockRun extends Run {
     }
 
     @Override
-    protected void loadLane(int lane, int rows) {
-        int column = columns[lane];
-        if (column < 0) {
-            return;
-        }
+    protected void loadColumn(int place, int rows) {
+        int column = feed.column(place);
         long[] values = reader.arrays().take(rows);
         try {
-            texts[lane] = decoder.column(column, file.shape(block).type(column), values);
+            texts[place] = decoder.column(column, file.shape(block).type(column), values);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }
-        bits[lane] = values;
+        bits[place] = values;
     }
 
     @Override

@@ -2,20 +2,19 @@ package io.annealdb.storage.cache;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.Run;
 
 /** Rows of one series and shape out of a cache, copied into columns when a merge comes to them. */
 final class CacheRun extends Run {
     private final RowCache cache;
     private final Shape shape;
-    private final int[] columns;
     private final long[] places;
 
-    CacheRun(RowCache cache, Shape shape, int[] columns, long[] places, boolean unique) {
-        super(cache.time(places[0]), cache.time(places[places.length - 1]));
+    CacheRun(RowCache cache, Shape shape, Feed feed, long[] places, boolean unique) {
+        super(feed, cache.time(places[0]), cache.time(places[places.length - 1]));
         this.cache = cache;
         this.shape = shape;
-        this.columns = columns;
         this.places = places;
         this.unique = unique;
     }
@@ -30,20 +29,15 @@ final class CacheRun extends Run {
         size = places.length;
         keys = new long[size];
         times(cache, places, keys);
-        bits = new long[columns.length][];
-        texts = new byte[columns.length][][];
     }
 
     @Override
-    protected void loadLane(int lane, int rows) {
-        int column = columns[lane];
-        if (column < 0) {
-            return;
-        }
-        bits[lane] = new long[places.length];
-        cache.values(places, column, bits[lane]);
+    protected void loadColumn(int place, int rows) {
+        int column = feed.column(place);
+        bits[place] = new long[places.length];
+        cache.values(places, column, bits[place]);
         if (shape.type(column) == FieldType.STRING) {
-            texts[lane] = cache.texts();
+            texts[place] = cache.texts();
         }
     }
 

@@ -4,7 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Shape.Column;
-import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.StampTable;
@@ -269,9 +269,9 @@ public final class CacheRuns {
     public void addRuns(Column[] lanes, LaneColumns known, List<Run> to) {
         for (Map.Entry<Integer, long[]> rows : byShape().entrySet()) {
             Shape shape = cache.shape(rows.getKey());
-            int[] columns = known.of(lanes, shape);
-            if (Lane.feeds(columns)) {
-                to.add(new CacheRun(cache, shape, columns, rows.getValue(), unique));
+            Feed feed = known.of(lanes, shape);
+            if (!feed.isEmpty()) {
+                to.add(new CacheRun(cache, shape, feed, rows.getValue(), unique));
             }
         }
     }

@@ -1,27 +1,86 @@
 package io.annealdb.storage.merge;
 
 import io.annealdb.points.Shape;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
-/** Remembers {@link Lane#columnsOf} for as long as the lanes stay the same. For one thread. */
+/**
+ * Finds the {@link Feed} of shapes, and remembers it while the lanes stay the same. For one thread.
+ */
 public final class LaneColumns {
+    private static final int KNOWN_MAX = 4_096;
+
+    /**
+     * With more lanes for each column of a shape, its columns are looked up instead of the lanes.
+     */
+    private static final int SPARSE_SHARE = 64;
+
     /** By identity: files and caches have equal shapes of their own, whose columns are many. */
-    private final Map<Shape, int[]> byShape = new IdentityHashMap<>(2);
+    private final Map<Shape, Feed> byShape = new IdentityHashMap<>(2);
 
     private Shape.Column[] lanes;
+    private Map<Shape.Column, Integer> laneOf; // null until it is needed
 
-    /** Shared, not to be changed. */
-    public int[] of(Shape.Column[] wanted, Shape shape) {
+    public Feed of(Shape.Column[] wanted, Shape shape) {
         if (lanes != wanted) {
             lanes = wanted;
+            laneOf = null;
             byShape.clear();
         }
-        int[] known = byShape.get(shape);
+        Feed known = byShape.get(shape);
         if (known == null) {
-            known = Lane.columnsOf(wanted, shape);
+            if (byShape.size() == KNOWN_MAX) {
+                byShape.clear();
+            }
+            known = isSparse(shape) ? byColumns(shape) : byLanes(shape);
             byShape.put(shape, known);
         }
         return known;
+    }
+
+    /** Never where a column is wanted twice. */
+    private boolean isSparse(Shape shape) {
+        return lanes.length / SPARSE_SHARE > shape.size() && laneOf().size() == lanes.length;
+    }
+
+    private Map<Shape.Column, Integer> laneOf() {
+        if (laneOf == null) {
+            laneOf = new HashMap<>();
+            for (int lane = 0; lane < lanes.length; lane++) {
+                laneOf.put(lanes[lane], lane);
+            }
+        }
+        return laneOf;
+    }
+
+    private Feed byColumns(Shape shape) {
+        int[] fed =
+                shape.columns().stream()
+                        .mapToInt(column -> laneOf.getOrDefault(column, -1))
+                        .filter(lane -> lane >= 0)
+                        .sorted()
+                        .toArray();
+        int[] columns = Arrays.stream(fed).map(lane -> shape.indexOf(lanes[lane])).toArray();
+        return new Feed(lanes.length, fed, columns);
+    }
+
+    private Feed byLanes(Shape shape) {
+        int[] fed = new int[lanes.length];
+        int[] columns = new int[lanes.length];
+        int count = 0;
+        int next = 0;
+        for (int lane = 0; lane < lanes.length; lane++) {
+            // Both are mostly in one order: then the first look finds it.
+            boolean there = next < shape.size() && shape.columns().get(next).equals(lanes[lane]);
+            int found = there ? next : shape.indexOf(lanes[lane]);
+            if (found >= 0) {
+                fed[count] = lane;
+                columns[count++] = found;
+                next = found + 1;
+            }
+        }
+        return new Feed(lanes.length, Arrays.copyOf(fed, count), Arrays.copyOf(columns, count));
     }
 }

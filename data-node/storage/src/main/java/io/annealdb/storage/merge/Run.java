@@ -15,10 +15,12 @@ public abstract class Run {
     protected int size;
     protected long[] keys;
 
-    /** Values by lane; null where the shape has no such column. */
+    protected final Feed feed;
+
+    /** Values by their place in the feed; null until they are decoded. */
     protected long[][] bits;
 
-    /** Strings by lane, as the bits number them; null for other lanes. */
+    /** Strings by the same, as the bits number them; null for other types. */
     protected byte[][][] texts;
 
     protected int[] stamps;
@@ -28,7 +30,6 @@ public abstract class Run {
     protected boolean unique = true;
 
     int at;
-    private int[] fedLanes; // null until they are asked for
 
     /** How many rows of a loaded run are not after the range: no other value is decoded. */
     private int decoded;
@@ -36,7 +37,8 @@ public abstract class Run {
     /** Whether the merge goes back in time; of a loaded run. */
     private boolean descending;
 
-    protected Run(long minTime, long maxTime) {
+    protected Run(Feed feed, long minTime, long maxTime) {
+        this.feed = feed;
         this.minTime = minTime;
         this.maxTime = maxTime;
     }
@@ -76,16 +78,20 @@ public abstract class Run {
      * The values of a lane beside them, decoded if nobody has asked yet; null if there are none.
      */
     public final long[] values(int lane) {
-        if (bits[lane] == null) {
-            decode(lane);
+        int place = feed.placeOf(lane);
+        if (place < 0) {
+            return null;
         }
-        return bits[lane] == null ? null : left(bits[lane]);
+        if (bits[place] == null) {
+            decode(place);
+        }
+        return left(bits[place]);
     }
 
-    private void decode(int lane) {
-        loadLane(lane, decoded);
-        if (descending && bits[lane] != null) {
-            reverse(bits[lane], decoded);
+    private void decode(int place) {
+        loadColumn(place, decoded);
+        if (descending) {
+            reverse(bits[place], decoded);
         }
     }
 
@@ -102,7 +108,7 @@ public abstract class Run {
     }
 
     /**
-     * Fills size and keys, which are times, in ascending order; makes room for the lanes.
+     * Fills size and keys, which are times, in ascending order.
      *
      * @param whole whether all rows are in the range: then keys that are no longer than the size
      *     need no copy
@@ -110,11 +116,11 @@ public abstract class Run {
     protected abstract void load(boolean whole);
 
     /**
-     * Fills bits and texts of a lane beside them; leaves null what the shape does not have.
+     * Fills bits and texts of a place of the feed beside them.
      *
      * @param rows how many of the first are needed, at least one
      */
-    protected abstract void loadLane(int lane, int rows);
+    protected abstract void loadColumn(int place, int rows);
 
     /** Fills stamps and their table, in ascending order of time. */
     protected abstract void loadStamps();
@@ -122,28 +128,15 @@ public abstract class Run {
     /** Loads all that a merge needs and cuts it to {@code [from, to]}. */
     final void open(boolean ascending, boolean withStamps, long from, long to) {
         openTimes(ascending, withStamps, from, to);
-        for (int lane = 0; lane < bits.length; lane++) {
-            decode(lane);
+        for (int place = 0; place < bits.length; place++) {
+            decode(place);
         }
-    }
-
-    /** The lanes in which an open run has values, ascending. */
-    final int[] fedLanes() {
-        if (fedLanes == null) {
-            int[] found = new int[bits.length];
-            int count = 0;
-            for (int lane = 0; lane < bits.length; lane++) {
-                if (bits[lane] != null) {
-                    found[count++] = lane;
-                }
-            }
-            fedLanes = Arrays.copyOf(found, count);
-        }
-        return fedLanes;
     }
 
     /** As {@link #open}, but for the lanes: {@link #values} loads those that are asked for. */
     final void openTimes(boolean ascending, boolean withStamps, long from, long to) {
+        bits = new long[feed.size()][];
+        texts = new byte[feed.size()][][];
         load(from <= minTime && maxTime <= to);
         if (withStamps) {
             loadStamps();

@@ -249,8 +249,12 @@ public final class SeriesMerge {
             stampNumbers = new int[count];
             enterStamps(run, count, stampNumbers);
         }
-        for (int lane = 0; lane < out.lanes.length; lane++) {
-            copyLane(run, lane, count, stampNumbers);
+        for (int lane = 0, place = 0; lane < out.lanes.length; lane++) {
+            if (place < run.feed.size() && run.feed.lane(place) == lane) {
+                copyLane(run, place++, count, stampNumbers);
+            } else {
+                Arrays.fill(out.stampOf[lane], out.size, out.size + count, -1);
+            }
         }
         out.size += count;
         run.at += count;
@@ -262,11 +266,11 @@ public final class SeriesMerge {
     /** How many of the run's next rows the piece takes before it has its share of strings. */
     private int fitting(Run run, int rows) {
         long[] lengths = null;
-        for (int lane = 0; lane < out.lanes.length; lane++) {
-            if (run.bits[lane] != null && run.texts[lane] != null) {
+        for (int place = 0; place < run.feed.size(); place++) {
+            if (run.texts[place] != null) {
                 lengths = lengths == null ? new long[rows] : lengths;
                 for (int i = 0; i < rows; i++) {
-                    lengths[i] += run.texts[lane][(int) run.bits[lane][run.at + i]].length;
+                    lengths[i] += run.texts[place][(int) run.bits[place][run.at + i]].length;
                 }
             }
         }
@@ -299,13 +303,10 @@ public final class SeriesMerge {
         }
     }
 
-    private void copyLane(Run run, int lane, int count, int[] stampNumbers) {
+    private void copyLane(Run run, int place, int count, int[] stampNumbers) {
+        int lane = run.feed.lane(place);
         int[] stampOf = out.stampOf[lane];
-        long[] source = run.bits[lane];
-        if (source == null) {
-            Arrays.fill(stampOf, out.size, out.size + count, -1);
-            return;
-        }
+        long[] source = run.bits[place];
         out.present[lane] += count;
         if (stampNumbers == null) {
             Arrays.fill(stampOf, out.size, out.size + count, 0);
@@ -313,10 +314,10 @@ public final class SeriesMerge {
             System.arraycopy(stampNumbers, 0, stampOf, out.size, count);
         }
         long[] target = out.bits[lane];
-        if (run.texts[lane] == null) {
+        if (run.texts[place] == null) {
             System.arraycopy(source, run.at, target, out.size, count);
         } else {
-            byte[][] texts = run.texts[lane];
+            byte[][] texts = run.texts[place];
             for (int i = 0; i < count; i++) {
                 target[out.size + i] = out.addText(texts[(int) source[run.at + i]]);
             }
@@ -364,10 +365,10 @@ public final class SeriesMerge {
             }
             stamp = out.stamps.add(hlc, rest);
         }
-        for (int lane : run.fedLanes()) {
-            challenge(run, lane, row, stamp);
+        for (int place = 0; place < run.feed.size(); place++) {
+            challenge(run, place, row, stamp);
         }
-        return run.fedLanes().length > 0;
+        return !run.feed.isEmpty();
     }
 
     private boolean hidden(long time, long hlc, long rest) {
@@ -387,10 +388,11 @@ public final class SeriesMerge {
         return false;
     }
 
-    private void challenge(Run run, int lane, int row, int stamp) {
+    private void challenge(Run run, int place, int row, int stamp) {
+        int lane = run.feed.lane(place);
         int holder = out.stampOf[lane][row];
-        long value = run.bits[lane][run.at];
-        byte[] text = run.texts[lane] == null ? null : run.texts[lane][(int) value];
+        long value = run.bits[place][run.at];
+        byte[] text = run.texts[place] == null ? null : run.texts[place][(int) value];
         if (holder >= 0) {
             int order = out.stamps.compare(stamp, out.stamps, holder);
             if (order < 0) {

@@ -5,7 +5,7 @@ import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
-import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.List;
@@ -85,10 +85,11 @@ final class BlockEdges {
         if (rows.rows() != 1 || !snapshot.deletesFor(series.key(), time, time).isEmpty()) {
             return null;
         }
-        int[] fed = columns.of(lanes.lanes, rows.shape(0));
-        if (!Lane.feeds(fed)) {
+        Feed feed = columns.of(lanes.lanes, rows.shape(0));
+        if (feed.isEmpty()) {
             return null;
         }
+        int[] fed = feed.byLane();
         rows.values(0, fed, valuesOf(lanes));
         return lanes.row(series.key(), time, fed, values);
     }
@@ -158,8 +159,9 @@ final class BlockEdges {
 
     private SeriesColumns row(Candidate series, ScanLanes lanes, BlockReader blocks, int block) {
         BlockFile file = blocks.file();
-        int[] fed = columns.of(lanes.lanes, file.shape(block));
-        if (!Lane.feeds(fed) || !blocks.edge(block, fed, wanted.ascending(), valuesOf(lanes))) {
+        Feed feed = columns.of(lanes.lanes, file.shape(block));
+        int[] fed = feed.byLane();
+        if (feed.isEmpty() || !blocks.edge(block, fed, wanted.ascending(), valuesOf(lanes))) {
             return null;
         }
         long time = wanted.ascending() ? file.minTime(block) : file.maxTime(block);

@@ -9,7 +9,7 @@ import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.ColumnArrays;
-import io.annealdb.storage.merge.Lane;
+import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.merge.MergedRows;
@@ -164,8 +164,8 @@ public final class SeriesReader {
                 || !snapshot.deletesFor(key, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
-        int[] fed = columns.of(lanes, holder.file().shape(only));
-        return Lane.feeds(fed) ? holder.run(only, fed) : null;
+        Feed fed = columns.of(lanes, holder.file().shape(only));
+        return fed.isEmpty() ? null : holder.run(only, fed);
     }
 
     private void start(
@@ -200,8 +200,8 @@ public final class SeriesReader {
         int end = places.endBlock(file);
         for (int block = places.firstBlock(file); block < end; block++) {
             if (within(reader.file(), block, wanted)) {
-                int[] fed = columns.of(lanes, reader.file().shape(block));
-                if (Lane.feeds(fed)) {
+                Feed fed = columns.of(lanes, reader.file().shape(block));
+                if (!fed.isEmpty()) {
                     runs.add(reader.run(block, fed));
                 }
             }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +117,47 @@ class SmallHeapIT {
             assertThat(cluster.query(1, "d", "SELECT sum(always) FROM m").body())
                     .contains(",400000]");
         }
+    }
+
+    /**
+     * Names hold what should be tags: of fields as some plugins do, of measurements as Graphite
+     * does.
+     */
+    @Test
+    void identifiersInNamesDoNotFillTheHeap(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "192m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.mustWrite(
+                    1, "d", "one", lines(0, 8_000, job -> "jobs job" + job + "=1 " + job));
+            for (int from = 0; from < 200_000; from += 5_000) {
+                cluster.mustWrite(
+                        1,
+                        "d",
+                        "one",
+                        lines(from, 5_000, host -> "servers.host" + host + ".load value=1 1"));
+            }
+            assertThat(cluster.query(1, "d", "SELECT job7999 FROM jobs").body()).contains(",1]]");
+            DevCluster.Reply reply = cluster.query(1, "d", "SELECT last(value) FROM /7[.]load/");
+            assertThat(reply.json().at("/results/0/series")).hasSize(20_000);
+        }
+    }
+
+    /** Labels as cAdvisor's. */
+    @Test
+    void longKeysDoNotFillTheHeap(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "192m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            String labels = ",image=" + "x".repeat(2_000);
+            for (int from = 0; from < 100_000; from += 1_000) {
+                cluster.mustWrite(
+                        1, "d", "one", lines(from, 1_000, id -> "m,id=" + id + labels + " v=1 1"));
+            }
+            assertThat(cluster.query(1, "d", "SELECT count(v) FROM m").body()).contains(",100000]");
+        }
+    }
+
+    private static String lines(int from, int count, IntFunction<String> line) {
+        return IntStream.range(from, from + count).mapToObj(line).collect(Collectors.joining("\n"));
     }
 
     private static String lines(int week) {

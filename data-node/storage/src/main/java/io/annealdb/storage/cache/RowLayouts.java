@@ -13,6 +13,9 @@ final class RowLayouts {
     /** With its entry here, without its columns: rows with optional fields each have their own. */
     private static final int SHAPE_BYTES = 100;
 
+    /** With its name and its entry here. */
+    private static final int COLUMN_BYTES = 120;
+
     private final Map<Shape, RowLayout> widest = new HashMap<>();
     private final Map<Shape.Column, Shape.Column> columns = new HashMap<>();
     private volatile RowLayout[] byNumber = new RowLayout[2];
@@ -25,8 +28,11 @@ final class RowLayouts {
         if (known != null) {
             return known;
         }
+        int before = columns.size();
+        Shape shared = shape.sharing(columns);
         heapBytes += SHAPE_BYTES + (long) Integer.BYTES * shape.size();
-        return add(RowLayout.narrowest(count, shape.sharing(columns)));
+        heapBytes += (long) COLUMN_BYTES * (columns.size() - before);
+        return add(RowLayout.narrowest(count, shared));
     }
 
     /** For a row that does not fit into a layout, and those of its shape that follow. */

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Rows;
@@ -308,9 +309,10 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public Map<String, Set<FieldType>> fields(String measurement) {
-        return hasDeletes()
+        Map<String, Set<FieldType>> held = types.getOrDefault(measurement, Map.of());
+        return hasDeletes() && Iterables.any(held.values(), of -> of.size() > 1)
                 ? shownTypes.computeIfAbsent(measurement, this::shown)
-                : types.getOrDefault(measurement, Map.of());
+                : held;
     }
 
     /**

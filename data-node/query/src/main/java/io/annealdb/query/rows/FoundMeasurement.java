@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -105,6 +106,19 @@ public record FoundMeasurement(
                                 field ->
                                         theirs.getOrDefault(field.getKey(), field.getValue())
                                                 == field.getValue());
+    }
+
+    /** Another one with the same fields, in the same sources. */
+    public FoundMeasurement named(String other) {
+        return new FoundMeasurement(
+                other, sources, fields, mixedFields, hiddenFields, subqueryTags, shards);
+    }
+
+    /** Whether any column is read of both in the same way. */
+    boolean isReadLike(FoundMeasurement other) {
+        return fields.equals(other.fields)
+                && mixedFields.equals(other.mixedFields)
+                && Objects.equals(subqueryTags, other.subqueryTags);
     }
 
     /** The same sources, with other fields. */

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One measurement of a FROM, in the shards or the subquery that may hold it: what of it is scanned,
@@ -89,6 +90,33 @@ public final class MeasurementRead {
         this.ranges = of.ranges;
         this.select = of.select;
         this.budget = of.budget;
+    }
+
+    /** Of another measurement of the same statement; no columns are wanted of it yet. */
+    public MeasurementRead ofOther(FoundMeasurement other) {
+        return new MeasurementRead(this, other, Set.of(other.name()));
+    }
+
+    /**
+     * Says of each read what it is to give. Neighbours with the same fields share all that follows
+     * from that: there may be very many.
+     *
+     * @param reads of one part of a plan
+     * @param columns calls {@link #wanting} or {@link #showing}
+     */
+    public static List<MeasurementRead> each(
+            List<MeasurementRead> reads,
+            UnaryOperator<MeasurementRead> columns,
+            QueryContext context) {
+        List<MeasurementRead> out = new ArrayList<>(reads.size());
+        MeasurementRead last = null;
+        for (MeasurementRead read : reads) {
+            context.checkCancelled();
+            boolean alike = last != null && last.found.isReadLike(read.found);
+            last = alike ? last.copy(read.found, read.names) : columns.apply(read);
+            out.add(last);
+        }
+        return out;
     }
 
     /**

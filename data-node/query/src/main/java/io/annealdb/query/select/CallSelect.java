@@ -75,7 +75,7 @@ final class CallSelect extends SelectRun {
                 wanted.add(ColumnReader.Wanted.of(column));
             }
         }
-        this.reads = Each.map(reads, read -> read.wanting(wanted));
+        this.reads = MeasurementRead.each(reads, read -> read.wanting(wanted), context);
     }
 
     @Override

@@ -166,7 +166,7 @@ public final class SelectStart {
                         SubquerySource.columns(subqueries, found));
         boolean copies = statement.into() != null && statement.into().name().isEmpty();
         return new SelectPlan(
-                new TypedParts(select, schema, within, copies, budget).of(found, context::note),
+                new TypedParts(select, schema, within, copies, budget).of(found, context),
                 subqueries,
                 shards,
                 Iterables.any(found, each -> each.name().equals(target)));
@@ -239,8 +239,17 @@ public final class SelectStart {
             }
         }
         List<FoundMeasurement> out = new ArrayList<>();
-        held.forEach(
-                (name, fields) -> out.add(FoundMeasurement.stored(name, open, shards, fields)));
+        List<Map<String, Set<FieldType>>> last = null; // most have the fields of the one before
+        while (!held.isEmpty()) {
+            context.checkCancelled();
+            String name = held.firstKey();
+            List<Map<String, Set<FieldType>>> fields = held.remove(name);
+            out.add(
+                    fields.equals(last)
+                            ? Iterables.getLast(out).named(name)
+                            : FoundMeasurement.stored(name, open, shards, fields));
+            last = fields;
+        }
         return out;
     }
 
@@ -250,12 +259,13 @@ public final class SelectStart {
                 .anyMatch(types -> types.size() > 1);
     }
 
-    private static void add(
+    private void add(
             String name,
             Map<String, Set<FieldType>> fields,
             Map<String, List<Map<String, Set<FieldType>>>> held) {
+        context.checkCancelled();
         if (!fields.isEmpty()) {
-            held.computeIfAbsent(name, first -> new ArrayList<>()).add(fields);
+            held.computeIfAbsent(name, first -> new ArrayList<>(1)).add(fields);
         }
     }
 }

@@ -66,7 +66,7 @@ final class StoredSelect extends SelectRun {
         this.rowsMax = RawRows.lookedAt(bound.select());
         List<MeasurementRead> shown =
                 Each.filter(
-                        Each.map(reads, read -> read.showing(wanted, tags)),
+                        MeasurementRead.each(reads, read -> read.showing(wanted, tags), context),
                         MeasurementRead::givesRows);
         boolean oneLimitedGroup = limitsMeasurements() && shown.size() == 1;
         this.reads = oneLimitedGroup ? List.of(shown.get(0).ranked(RowOrder.of(bound))) : shown;

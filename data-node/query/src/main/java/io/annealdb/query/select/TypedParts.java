@@ -1,7 +1,7 @@
 package io.annealdb.query.select;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
+import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Binds a SELECT to the measurements of its FROM, each in the types of its own fields. Where the
@@ -35,7 +34,7 @@ record TypedParts(
     /**
      * @throws QueryException if the statement goes with no measurement
      */
-    List<SelectPlan.Part> of(List<FoundMeasurement> found, Consumer<String> client) {
+    List<SelectPlan.Part> of(List<FoundMeasurement> found, QueryContext context) {
         LeftOut leftOut = new LeftOut();
         List<List<FoundMeasurement>> alike = new TypeParts(copies).of(found);
         boolean alone = alike.size() == 1;
@@ -57,10 +56,10 @@ record TypedParts(
                 own = schema;
                 bound = common;
             }
-            parts.add(new SelectPlan.Part(bound, own, reads(some, types)));
+            parts.add(new SelectPlan.Part(bound, own, reads(some, types, context)));
             look(some, types, asStored, leftOut);
         }
-        leftOut.report(client);
+        leftOut.report(context::note);
         return parts;
     }
 
@@ -70,8 +69,17 @@ record TypedParts(
         return types;
     }
 
-    private List<MeasurementRead> reads(List<FoundMeasurement> some, Map<String, FieldType> types) {
-        return Each.map(some, each -> new MeasurementRead(each, types, select, budget));
+    private List<MeasurementRead> reads(
+            List<FoundMeasurement> some, Map<String, FieldType> types, QueryContext context) {
+        List<MeasurementRead> reads = new ArrayList<>(some.size());
+        for (FoundMeasurement each : some) {
+            context.checkCancelled();
+            reads.add(
+                    reads.isEmpty()
+                            ? new MeasurementRead(each, types, select, budget)
+                            : reads.get(0).ofOther(each));
+        }
+        return reads;
     }
 
     /** The fields whose values may be shown each in its own type. */

@@ -24,6 +24,7 @@ import io.annealdb.proto.TagValuesQuestion;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -465,8 +466,15 @@ final class QuestionMessages {
     private static SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
             NamesReply reply) {
         SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
-        reply.getFieldsByMeasurementList()
-                .forEach(of -> all.put(of.getMeasurement(), decode(of.getFieldsList())));
+        List<FieldTypes> sent = List.of(); // most have the fields of the one before
+        Map<String, Set<FieldType>> fields = Map.of();
+        for (int at = 0; at < reply.getFieldsByMeasurementCount(); at++) {
+            if (!sent.equals(reply.getFieldsByMeasurement(at).getFieldsList())) {
+                sent = reply.getFieldsByMeasurement(at).getFieldsList();
+                fields = Collections.unmodifiableMap(decode(sent));
+            }
+            all.put(reply.getFieldsByMeasurement(at).getMeasurement(), fields);
+        }
         return all;
     }
 

@@ -36,6 +36,7 @@ public final class Channels implements Closeable {
     private final List<ClientInterceptor> interceptors;
     private final RefusalLog refusals = new RefusalLog("gRPC");
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
+    private volatile boolean closed;
 
     /** Of a command alone, by address; null for a node. */
     private final Function<String, Channel> light;
@@ -147,7 +148,9 @@ public final class Channels implements Closeable {
 
     private ManagedChannel retried(String address) {
         ManagedChannel channel = byAddress.computeIfAbsent(address, this::open);
-        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+        if (closed) {
+            channel.shutdownNow(); // its calls fail, as those that were under way
+        } else if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.resetConnectBackoff();
         }
         return channel;
@@ -178,7 +181,7 @@ public final class Channels implements Closeable {
 
     @Override
     public void close() {
+        closed = true;
         byAddress.values().forEach(ManagedChannel::shutdownNow);
-        byAddress.clear();
     }
 }

@@ -15,6 +15,7 @@ final class NameParts {
     private final int bytesMax;
     private final boolean more;
     private NamesReply.Builder part = NamesReply.newBuilder();
+    private TagNames.Builder names; // the part's entry of the current tag; null if it has none
     private long bytes;
 
     private NameParts(int bytesMax, boolean more) {
@@ -33,6 +34,7 @@ final class NameParts {
             parts.added(key.size());
         }
         for (TagNames tag : all.getTagsList()) {
+            parts.names = null;
             for (String name : tag.getNamesList()) {
                 parts.of(tag).addNames(name);
                 parts.added(name.length());
@@ -42,16 +44,12 @@ final class NameParts {
         return parts.parts;
     }
 
-    /** Where names of a tag go: the last entry of the part, if it is the tag's. */
+    /** Where names of a tag go. Reading the entry out of the part would copy them for each one. */
     private TagNames.Builder of(TagNames tag) {
-        int last = part.getTagsCount() - 1;
-        boolean begun =
-                last >= 0
-                        && part.getTags(last).getMeasurement().equals(tag.getMeasurement())
-                        && part.getTags(last).getKey().equals(tag.getKey());
-        return begun
-                ? part.getTagsBuilder(last)
-                : part.addTagsBuilder().setMeasurement(tag.getMeasurement()).setKey(tag.getKey());
+        if (names == null) {
+            names = part.addTagsBuilder().setMeasurement(tag.getMeasurement()).setKey(tag.getKey());
+        }
+        return names;
     }
 
     private void added(int more) {
@@ -64,6 +62,7 @@ final class NameParts {
     private void end() {
         parts.add(part.setMore(more).build());
         part = NamesReply.newBuilder();
+        names = null;
         bytes = 0;
     }
 }

@@ -3,12 +3,15 @@ package io.annealdb.data.peer.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.sun.management.ThreadMXBean;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.query.exec.Question;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -25,6 +28,18 @@ class NamePartsTest {
                 NameParts.of(NamesReply.newBuilder().addAllSeries(keys).build(), 100);
         assertThat(parts).hasSizeGreaterThan(50).allMatch(part -> part.getSerializedSize() < 200);
         assertThat(parts).flatMap(NamesReply::getSeriesList).containsExactlyElementsOf(keys);
+    }
+
+    /** Adding a name to a part must not copy those before it. */
+    @Test
+    void shortValuesCostNoMoreThanTheirNumber() {
+        NamesReply.Builder all = NamesReply.newBuilder();
+        all.addTagsBuilder().addAllNames(Collections.nCopies(20_000, "v"));
+        NamesReply reply = all.build();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(NameParts.of(reply, 1 << 20)).containsExactly(reply);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100 << 20);
     }
 
     @Test

@@ -21,6 +21,9 @@ final class Compaction {
     /** Of all files together; rewriting them takes some seconds. */
     private static final long ALL_BYTES_MAX = 256L << 20;
 
+    /** So many of the smallest files are tried with each other. */
+    private static final int PAIRED_MAX = 32;
+
     private final ShardState shard;
     private final ShardDigest digest;
 
@@ -88,7 +91,9 @@ final class Compaction {
         while (count > 1 && !MergeGroups.fit(sorted.subList(0, count), options)) {
             count--;
         }
-        return count < 2 ? fitting(sorted, options) : sorted.subList(0, count);
+        return count < 2
+                ? fitting(sorted.subList(0, Math.min(PAIRED_MAX, sorted.size())), options)
+                : sorted.subList(0, count);
     }
 
     /**

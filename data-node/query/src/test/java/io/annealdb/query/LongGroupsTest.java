@@ -13,14 +13,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A group with more buckets of time than memory has room for goes through the disk. */
 class LongGroupsTest {
     private static final long BYTES_MAX = 400_000;
-    private static final long SHARE = 100_000;
+    private static final long SHARE = 30_000;
     private static final int END = 12_000;
 
     private static final FakeCluster CLUSTER = cluster();
 
     @TempDir Path folder;
 
-    /** Hosts that come and go, with gaps; one field is rare, and one group is short. */
+    /**
+     * Hosts that come and go, with gaps and equal values; one field is rare, and one group is
+     * short.
+     */
     private static FakeCluster cluster() {
         FakeCluster cluster = new FakeCluster(5_000, 2, 100).create("db");
         Random random = new Random(1);
@@ -32,7 +35,7 @@ class LongGroupsTest {
                                 .formatted(
                                         host / 3,
                                         host,
-                                        random.nextInt(1_000_000),
+                                        random.nextInt(4),
                                         random.nextInt(3),
                                         time / 100 == 61 ? ",rare=1" : "",
                                         time));
@@ -53,6 +56,7 @@ class LongGroupsTest {
                 "top(v, 2), s FROM m",
                 "bottom(v, host, 2) FROM m",
                 "sample(v, 1) FROM m",
+                "percentile(v, 50), host FROM m",
                 "derivative(median(v)), mean(rare) FROM m",
                 "sum(v), last(s) FROM m, n",
                 "sum(v) FROM (SELECT v FROM m)",

@@ -53,8 +53,11 @@ final class HeldPoints {
         times[size++] = time;
     }
 
-    /** Takes in those of the same statement. */
+    /** Takes in those of the same statement, after its own. */
     void addAll(HeldPoints others) {
+        if (beside != null && others.isSpilled()) {
+            spillTo(others.spill); // of equal points the order says what stands beside the result
+        }
         grow(size + others.size);
         System.arraycopy(others.numbers, 0, numbers, size, others.size);
         System.arraycopy(others.times, 0, times, size, others.size);

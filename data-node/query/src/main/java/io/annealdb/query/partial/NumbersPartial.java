@@ -134,8 +134,10 @@ final class NumbersPartial implements PartialAggregate {
         NumbersPartial others = (NumbersPartial) other;
         if (otherSlot < others.points.size()) {
             HeldPoints theirs = others.points.get(otherSlot);
-            at(slot).addAll(theirs);
-            valueBytes += theirs.heapBytes();
+            HeldPoints here = at(slot);
+            valueBytes -= here.heapBytes();
+            here.addAll(theirs);
+            valueBytes += here.heapBytes();
             atOnce = Math.min(atOnce, others.atOnce);
         }
     }

@@ -12,7 +12,6 @@ import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.block.SeriesNumbering;
 import io.annealdb.storage.disk.Directory;
-import io.annealdb.storage.log.RecordScan;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.SeriesFile;
@@ -162,7 +161,7 @@ public final class SeriesIndex implements Closeable {
         boolean waits;
         synchronized (this) {
             number = number(key);
-            waits = isBehind();
+            waits = mustWait();
         }
         if (waits) {
             makeRoom();
@@ -178,7 +177,7 @@ public final class SeriesIndex implements Closeable {
     }
 
     /** Whether to call {@link #makeRoom}, which takes other locks first: never under this one. */
-    private boolean isBehind() {
+    private boolean mustWait() {
         int weight = numbers.newest().weight();
         return weight / WAITING_MAX >= options.seriesOnHeapMax()
                 || weight >= packedFrom && heap.isFull();
@@ -370,7 +369,7 @@ public final class SeriesIndex implements Closeable {
             if (refusal.isEmpty()) {
                 number(key);
             }
-            waits = refusal.isEmpty() && isBehind();
+            waits = refusal.isEmpty() && mustWait();
         }
         if (waits) {
             makeRoom();
@@ -553,45 +552,11 @@ public final class SeriesIndex implements Closeable {
             path = log.path();
             written = log.bytes();
         }
-        ShardScrub.Logs all = scrubLog(path, written);
         try {
-            for (SeriesFile file : files) {
-                all = all.and(new ShardScrub.Logs(file.bytes(), isWhole(file) ? 0 : 1));
-            }
+            return SeriesScrub.ofLog(directory, path, written).and(SeriesScrub.ofFiles(files));
         } finally {
             files.forEach(SeriesFile::unpin);
         }
-        return all;
-    }
-
-    private static boolean isWhole(SeriesFile file) {
-        try {
-            file.check();
-            return true;
-        } catch (DamagedException e) {
-            return false; // who noticed it has said so
-        }
-    }
-
-    /** What is damaged there is in memory, until the node ends. */
-    private ShardScrub.Logs scrubLog(String path, long written) throws IOException {
-        RecordScan scan;
-        try {
-            scan = SeriesLog.read(directory, path, key -> {});
-        } catch (FileNotFoundException | NoSuchFileException e) {
-            return new ShardScrub.Logs(0, 0); // its series have left it, or the database is dropped
-        }
-        boolean whole = !scan.damaged() && scan.goodEnd() >= written;
-        if (!whole) {
-            LOG.error(
-                    "{} is good up to byte {} of {}. {} {}",
-                    path,
-                    scan.goodEnd(),
-                    written,
-                    scan.damage(),
-                    LOST);
-        }
-        return new ShardScrub.Logs(scan.size(), whole ? 0 : 1);
     }
 
     @Override

@@ -26,7 +26,9 @@ final class SeriesPacker {
     /** Merging holds 8 bytes of heap a series, and no file becomes longer than that. */
     private static final long SERIES_MAX = Runtime.getRuntime().maxMemory() / 256;
 
+    /** The separators of the new file are in memory while it is written. */
     private static final long SEPARATOR_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+
     private static final long BYTES_MAX = 1L << 30;
 
     /** Of a file's series one such part must be gone before it is written anew for that alone. */

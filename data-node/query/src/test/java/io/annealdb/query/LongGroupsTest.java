@@ -75,7 +75,7 @@ class LongGroupsTest {
     }
 
     @Test
-    void longStringsBesideASelectorCount() {
+    void longStringsComeBackFromDisk() {
         FakeCluster cluster = new FakeCluster(1_000, 1, 10).create("db");
         for (int time = 0; time < 300; time++) {
             cluster.write("db", "log n=1,text=\"%s\" %d".formatted("x".repeat(3_000 + time), time));

@@ -125,7 +125,7 @@ final class Buckets {
     }
 
     /** How many slots a group has. */
-    int count(int group) {
+    private int count(int group) {
         int count = 0;
         for (int slot = newest(group); slot != NONE; slot = before[slot]) {
             count++;

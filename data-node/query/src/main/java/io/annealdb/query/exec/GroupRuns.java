@@ -74,14 +74,10 @@ final class GroupRuns {
         return anyLong;
     }
 
-    /**
-     * Takes in the runs of other rows.
-     *
-     * @return false if they are written down elsewhere, and may be gone before these
-     */
-    boolean addAll(GroupRuns others) {
+    /** Takes in the runs of other rows, which lie on the same statement's disk. */
+    void addAll(GroupRuns others) {
         others.large.forEach(this::addLarge);
-        return spill == others.spill && runs.addAll(others.runs);
+        runs.addAll(others.runs);
     }
 
     /**

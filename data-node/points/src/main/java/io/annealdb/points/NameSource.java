@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The names in one shard, or in several together: of visible points alone. For one thread. */
@@ -12,8 +11,8 @@ public interface NameSource {
     /** Measurements of the series of which a point is visible. */
     SortedSet<String> measurements(SeriesPredicate predicate);
 
-    /** The same, of which only the first so many are needed; more may come. */
-    default SortedSet<String> firstMeasurements(SeriesPredicate predicate, int max) {
+    /** Those of them that are in a range; others may come too. */
+    default SortedSet<String> measurements(SeriesPredicate predicate, MeasurementRange range) {
         return measurements(predicate);
     }
 
@@ -32,6 +31,12 @@ public interface NameSource {
     /** By measurement: the tags of the series of which a point is visible. */
     SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate predicate);
 
+    /** The same of the measurements in a range; others may come too. */
+    default SortedMap<String, SortedSet<String>> tagKeys(
+            SeriesPredicate predicate, MeasurementRange range) {
+        return tagKeys(predicate);
+    }
+
     /**
      * The values that series with a visible point have.
      *
@@ -40,16 +45,28 @@ public interface NameSource {
     Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted);
 
-    /** The fields of each measurement, in the shards where it has a series that matches. */
-    SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(SeriesPredicate predicate);
+    /**
+     * The fields of each measurement in a range, in the shards where it has a series that matches.
+     */
+    SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
+            SeriesPredicate predicate, MeasurementRange range);
 
     /**
-     * @param fields of one measurement
+     * @param fields of one measurement; asked for those in the range alone
      */
     static SortedMap<String, Map<String, Set<FieldType>>> fieldsOf(
-            Set<String> measurements, Function<String, Map<String, Set<FieldType>>> fields) {
-        SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
-        measurements.forEach(name -> all.put(name, fields.apply(name)));
-        return all;
+            SortedSet<String> measurements,
+            MeasurementRange range,
+            Function<String, Map<String, Set<FieldType>>> fields) {
+        MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
+        for (String name : measurements) {
+            if (page.isAfter(name)) {
+                break;
+            }
+            if (!range.isBefore(name)) {
+                page.add(name, fields.apply(name));
+            }
+        }
+        return page.entries();
     }
 }

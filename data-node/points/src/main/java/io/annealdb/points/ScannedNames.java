@@ -70,7 +70,7 @@ public record ScannedNames(
 
     @Override
     public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate) {
-        return NameSource.fieldsOf(measurements(predicate), fields.apply(predicate)::get);
+            SeriesPredicate predicate, MeasurementRange range) {
+        return NameSource.fieldsOf(measurements(predicate), range, fields.apply(predicate)::get);
     }
 }

@@ -17,14 +17,14 @@ public interface ShardContent extends NameSource {
 
     @Override
     default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate) {
-        return NameSource.fieldsOf(measurements(predicate), this::fields);
+            SeriesPredicate predicate, MeasurementRange range) {
+        return NameSource.fieldsOf(measurements(predicate, range), range, this::fields);
     }
 
     /** The names of the series that have a visible point in a range of time, both ends included. */
     default NameSource namesBetween(long minTime, long maxTime) {
         return new ScannedNames(
-                this::fieldsByMeasurement,
+                series -> fieldsByMeasurement(series, MeasurementRange.ALL),
                 (scan, each) -> parts(scan, 1).forEach(part -> part.rows().forEachRemaining(each)),
                 minTime,
                 maxTime);

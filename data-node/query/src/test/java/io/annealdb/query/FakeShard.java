@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
@@ -119,8 +120,12 @@ final class FakeShard implements ShardSource, ShardContent {
     }
 
     @Override
-    public SortedSet<String> firstMeasurements(SeriesPredicate where, int max) {
-        return new TreeSet<>(measurements(where).stream().limit(max).toList());
+    public SortedSet<String> measurements(SeriesPredicate where, MeasurementRange range) {
+        return new TreeSet<>(
+                measurements(where).stream()
+                        .filter(name -> !range.isBefore(name))
+                        .limit(range.max())
+                        .toList());
     }
 
     @Override

@@ -100,9 +100,6 @@ class QueryMemoryTest {
                 "SELECT f FROM m",
                 "SELECT last(f) FROM (SELECT f FROM m GROUP BY h) GROUP BY h",
                 "SELECT f FROM (SELECT last(f) AS f FROM m GROUP BY h)",
-                "SHOW MEASUREMENTS",
-                "SHOW FIELD KEYS",
-                "SHOW TAG KEYS",
                 "SHOW SERIES CARDINALITY FROM m GROUP BY h",
             })
     void aStatementThatMustHoldTooMuchEndsAndGivesItBack(String text) {

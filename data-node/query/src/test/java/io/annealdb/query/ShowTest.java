@@ -148,7 +148,7 @@ class ShowTest {
         assertThat(rows("SHOW SERIES")).isEqualTo(4);
         assertThat(rows("SHOW TAG VALUES WITH KEY = h")).isEqualTo(3);
         assertThat(rows("SHOW SERIES FROM cpu WHERE time >= 4000")).isEqualTo(1);
-        assertThatThrownBy(() -> rows("SHOW TAG KEYS"))
+        assertThatThrownBy(() -> rows("SHOW TAG VALUES WITH KEY = h WHERE value != 'z'"))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("name measurements in FROM");
     }

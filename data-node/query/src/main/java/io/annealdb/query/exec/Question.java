@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
@@ -128,16 +129,17 @@ public sealed interface Question<A> {
     /**
      * Measurements with a series that matches.
      *
-     * @param max only the first so many are needed; more may come
+     * @param range those that are needed; others may come too
      */
-    record Measurements(SeriesPredicate where, int max) implements Names<SortedSet<String>> {
+    record Measurements(SeriesPredicate where, MeasurementRange range)
+            implements Names<SortedSet<String>> {
         public Measurements(SeriesPredicate where) {
-            this(where, Integer.MAX_VALUE);
+            this(where, MeasurementRange.ALL);
         }
 
         @Override
         public SortedSet<String> answer(NameSource names) {
-            return names.firstMeasurements(where, max);
+            return names.measurements(where, range);
         }
 
         @Override
@@ -146,11 +148,20 @@ public sealed interface Question<A> {
         }
     }
 
-    /** By measurement: the tags of series that match. */
-    record TagKeys(SeriesPredicate where) implements Names<SortedMap<String, SortedSet<String>>> {
+    /**
+     * By measurement: the tags of series that match.
+     *
+     * @param range as that of {@link Measurements}
+     */
+    record TagKeys(SeriesPredicate where, MeasurementRange range)
+            implements Names<SortedMap<String, SortedSet<String>>> {
+        public TagKeys(SeriesPredicate where) {
+            this(where, MeasurementRange.ALL);
+        }
+
         @Override
         public SortedMap<String, SortedSet<String>> answer(NameSource names) {
-            return names.tagKeys(where);
+            return names.tagKeys(where, range);
         }
 
         @Override
@@ -276,12 +287,20 @@ public sealed interface Question<A> {
         }
     }
 
-    /** By measurement: the fields of those that have a series which matches. */
-    record FieldsByMeasurement(SeriesPredicate where)
+    /**
+     * By measurement: the fields of those that have a series which matches.
+     *
+     * @param range as that of {@link Measurements}
+     */
+    record FieldsByMeasurement(SeriesPredicate where, MeasurementRange range)
             implements Names<SortedMap<String, Map<String, Set<FieldType>>>> {
+        public FieldsByMeasurement(SeriesPredicate where) {
+            this(where, MeasurementRange.ALL);
+        }
+
         @Override
         public SortedMap<String, Map<String, Set<FieldType>>> answer(NameSource names) {
-            return names.fieldsByMeasurement(where);
+            return names.fieldsByMeasurement(where, range);
         }
 
         @Override

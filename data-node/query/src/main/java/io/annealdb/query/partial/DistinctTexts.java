@@ -44,7 +44,12 @@ public final class DistinctTexts {
      * @param text not to be changed afterwards
      */
     public void add(byte[] text) {
-        entries.add(new MetValue(0, text, 1, 0, 0));
+        add(text, 1);
+    }
+
+    /** The same, so many times. */
+    public void add(byte[] text, long count) {
+        entries.add(new MetValue(0, text, count, 0, 0));
         bytes += ENTRY_BYTES + text.length;
         if (bytes > bytesMax) {
             makeRoom();

@@ -2,7 +2,6 @@ package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
@@ -10,13 +9,11 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
 import io.annealdb.query.plan.SelectCompiler;
-import io.annealdb.query.regex.GoRegex;
 import io.annealdb.query.rows.FoundMeasurement;
 import io.annealdb.query.rows.MeasurementRead;
 import java.util.ArrayList;
@@ -24,11 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns
@@ -208,64 +202,25 @@ public final class SelectStart {
             List<ShardSource> shards,
             OpenShards open,
             SortedSet<String> tags) {
-        SortedMap<String, List<Map<String, Set<FieldType>>>> held = new TreeMap<>();
+        if (source.name() == null) {
+            return new MatchingMeasurements(open, shards, source.regex()).find(context);
+        }
+        List<Map<String, Set<FieldType>>> held = new ArrayList<>(1);
         if (tags != null) {
             open.columns(
                     shards,
                     source.name(),
                     before,
                     columns -> {
-                        add(source.name(), columns.fields(), held);
+                        held.add(columns.fields());
                         tags.addAll(columns.tags());
                     });
-        } else if (source.name() != null) {
-            open.fields(
-                    shards,
-                    source.name(),
-                    before,
-                    (shard, fields) -> add(source.name(), fields, held));
         } else {
-            SeriesPredicate matching =
-                    new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
-            Question.FieldsByMeasurement question = new Question.FieldsByMeasurement(matching);
-            Consumer<Map<String, Map<String, Set<FieldType>>>> each =
-                    some -> some.forEach((name, fields) -> add(name, fields, held));
-            open.askMerged(shards, question, each::accept);
-            // Several types of a field are read differently in one shard than in several.
-            if (shards.size() > 1
-                    && held.values().stream().anyMatch(SelectStart::hasSeveralTypes)) {
-                held.clear();
-                open.ask(shards, question, (shard, some) -> each.accept(some));
-            }
+            open.fields(shards, source.name(), before, (shard, fields) -> held.add(fields));
         }
-        List<FoundMeasurement> out = new ArrayList<>();
-        List<Map<String, Set<FieldType>>> last = null; // most have the fields of the one before
-        while (!held.isEmpty()) {
-            context.checkCancelled();
-            String name = held.firstKey();
-            List<Map<String, Set<FieldType>>> fields = held.remove(name);
-            out.add(
-                    fields.equals(last)
-                            ? Iterables.getLast(out).named(name)
-                            : FoundMeasurement.stored(name, open, shards, fields));
-            last = fields;
-        }
-        return out;
-    }
-
-    private static boolean hasSeveralTypes(List<Map<String, Set<FieldType>>> held) {
-        return held.stream()
-                .flatMap(fields -> fields.values().stream())
-                .anyMatch(types -> types.size() > 1);
-    }
-
-    private void add(
-            String name,
-            Map<String, Set<FieldType>> fields,
-            Map<String, List<Map<String, Set<FieldType>>>> held) {
-        context.checkCancelled();
-        if (!fields.isEmpty()) {
-            held.computeIfAbsent(name, first -> new ArrayList<>(1)).add(fields);
-        }
+        held.removeIf(Map::isEmpty);
+        return held.isEmpty()
+                ? List.of()
+                : List.of(FoundMeasurement.stored(source.name(), open, shards, held));
     }
 }

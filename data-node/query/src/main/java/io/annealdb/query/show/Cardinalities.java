@@ -1,5 +1,7 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.MetadataCatalog;
@@ -7,13 +9,17 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.ShowStatement;
+import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.ShardCatalog;
-import java.util.ArrayList;
+import io.annealdb.query.partial.DistinctTexts;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * SHOW … CARDINALITY. What InfluxDB estimates is of all policies, the rest of the default one; of
@@ -38,52 +44,33 @@ public final class Cardinalities {
         boolean whole = show.sources().isEmpty() && show.condition() == null;
         boolean unlimited = show.limit() == 0 && show.offset() == 0;
         boolean estimate = estimated && !show.exact() && whole && unlimited;
-        try (SchemaReader reader =
-                new SchemaReader(
-                        shards, metadata, context, show.database(), show.condition(), estimate)) {
-            if (estimate && !metadata.databases().contains(reader.database())) {
-                return QueryResult.of(total(true, 0, show));
-            }
-            if (!show.dimensions().isEmpty()) {
-                return QueryResult.of(
-                        new GroupedCardinalities(show, reader).tables(context), () -> {});
-            }
-            return QueryResult.of(ungrouped(show, estimate, reader));
-        }
+        return new SchemaReader(
+                        shards, metadata, context, show.database(), show.condition(), estimate)
+                .streamed(reader -> tables(show, estimate, reader));
     }
 
-    private static List<ResultSeries> ungrouped(
+    private Iterator<ResultSeries> tables(
             ShowStatement.Cardinality show, boolean estimate, SchemaReader reader) {
+        if (estimate && !metadata.databases().contains(reader.database())) {
+            return total(true, 0, show);
+        }
+        if (!show.dimensions().isEmpty()) {
+            return new GroupedCardinalities(show, reader).tables(context);
+        }
+        List<Source.Measurement> sources = show.sources();
         return switch (show.counted()) {
             case MEASUREMENT ->
-                    total(estimate, reader.measurementsOfSeries(show.sources()).size(), show);
+                    total(estimate, Iterators.size(reader.measurementsOfSeries(sources)), show);
             case SERIES ->
                     estimate
-                            ? total(true, reader.seriesCount(show.sources()), show)
-                            : tables(
-                                    count(reader.series(show.sources()), SeriesKey::measurement),
-                                    show);
-            case TAG_KEY -> {
-                SortedMap<String, Long> counts = new TreeMap<>();
-                reader.tagKeys(show.sources())
-                        .forEach((name, keys) -> counts.put(name, (long) keys.size()));
-                yield tables(counts, show);
-            }
-            case FIELD_KEY -> {
-                SortedMap<String, Long> counts = new TreeMap<>();
-                reader.fields(show.sources())
-                        .forEach((name, fields) -> counts.put(name, (long) fields.size()));
-                yield tables(counts, show);
-            }
+                            ? total(true, reader.seriesCount(sources), show)
+                            : counted(reader.series(sources), SeriesKey::measurement, show);
+            case TAG_KEY -> counts(reader.tagKeys(sources), Set::size, show);
+            case FIELD_KEY -> counts(reader.fields(sources), Map::size, show);
             case TAG_VALUES ->
-                    tables(
-                            count(
-                                    TagValueReader.values(
-                                            reader,
-                                            show.sources(),
-                                            KeyFilter.of(show.keys()),
-                                            true),
-                                    TagValue::measurement),
+                    counted(
+                            TagValueReader.values(reader, sources, KeyFilter.of(show.keys()), true),
+                            TagValue::measurement,
                             show);
         };
     }
@@ -96,36 +83,58 @@ public final class Cardinalities {
         }
     }
 
-    private static <T> SortedMap<String, Long> count(
-            Iterator<T> names, Function<T, String> measurement) {
-        SortedMap<String, Long> counts = new TreeMap<>();
-        names.forEachRemaining(name -> counts.merge(measurement.apply(name), 1L, Long::sum));
-        return counts;
+    /** How many of some names each measurement has. Its names need not follow one another. */
+    private <T> Iterator<ResultSeries> counted(
+            Iterator<T> names, Function<T, String> measurementOf, ShowStatement.Cardinality show) {
+        DistinctTexts counts = new DistinctTexts(context);
+        PeekingIterator<String> measurements =
+                Iterators.peekingIterator(Iterators.transform(names, measurementOf::apply));
+        while (measurements.hasNext()) {
+            String name = measurements.next();
+            long run = 1;
+            for (; measurements.hasNext() && measurements.peek().equals(name); run++) {
+                measurements.next();
+            }
+            counts.add(name.getBytes(StandardCharsets.UTF_8), run);
+        }
+        return counts(
+                Iterators.transform(
+                        counts.sorted(),
+                        each ->
+                                Map.entry(
+                                        new String(each.text(), StandardCharsets.UTF_8),
+                                        each.count())),
+                Long::longValue,
+                show);
     }
 
-    private static List<ResultSeries> total(
+    private static Iterator<ResultSeries> total(
             boolean estimate, long count, ShowStatement.Cardinality show) {
-        List<Object[]> rows = Rows.slice(Rows.of(List.of(count)), show.limit(), show.offset());
+        List<Object[]> rows = rows(count, show);
         return rows.isEmpty() || !estimate && count == 0
-                ? List.of()
-                : List.of(
+                ? Collections.emptyIterator()
+                : Iterators.singletonIterator(
                         ResultSeries.table(
                                 null,
                                 List.of(estimate ? "cardinality estimation" : "count"),
                                 rows));
     }
 
-    private static List<ResultSeries> tables(
-            SortedMap<String, Long> counts, ShowStatement.Cardinality show) {
-        List<ResultSeries> out = new ArrayList<>();
-        counts.forEach(
-                (name, count) -> {
-                    List<Object[]> rows =
-                            Rows.slice(Rows.of(List.of(count)), show.limit(), show.offset());
-                    if (count > 0 && !rows.isEmpty()) {
-                        out.add(ResultSeries.table(name, List.of("count"), rows));
-                    }
+    /** A table for each measurement that has any. */
+    private static <V> Iterator<ResultSeries> counts(
+            Iterator<Map.Entry<String, V>> measurements,
+            ToLongFunction<V> countOf,
+            ShowStatement.Cardinality show) {
+        return Rows.tables(
+                measurements,
+                List.of("count"),
+                value -> {
+                    long count = countOf.applyAsLong(value);
+                    return count > 0 ? rows(count, show) : List.of();
                 });
-        return out;
+    }
+
+    private static List<Object[]> rows(long count, ShowStatement.Cardinality show) {
+        return Rows.slice(Rows.of(List.of(count)), show.limit(), show.offset());
     }
 }

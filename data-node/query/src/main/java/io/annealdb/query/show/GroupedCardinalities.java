@@ -24,6 +24,9 @@ import java.util.function.Predicate;
 
 /** SHOW … CARDINALITY … GROUP BY tags: a count for each combination of their values. */
 final class GroupedCardinalities {
+    /** An entry of a map and its key, beside the characters. */
+    private static final int MEASUREMENT_BYTES = 80;
+
     private final ShowStatement.Cardinality show;
     private final SchemaReader reader;
 
@@ -62,7 +65,12 @@ final class GroupedCardinalities {
                 Iterators.peekingIterator(items(tags, context));
         Map<String, Integer> fields = new HashMap<>();
         if (show.counted() == ShowStatement.Counted.FIELD_KEY) {
-            reader.fields(show.sources()).forEach((name, all) -> fields.put(name, all.size()));
+            reader.fields(show.sources())
+                    .forEachRemaining(
+                            each -> {
+                                context.hold(MEASUREMENT_BYTES + each.getKey().length());
+                                fields.put(each.getKey(), each.getValue().size());
+                            });
         }
         return new AbstractIterator<>() {
             @Override

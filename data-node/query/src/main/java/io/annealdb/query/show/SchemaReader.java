@@ -1,17 +1,19 @@
 package io.annealdb.query.show;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryResult;
+import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.ast.Source;
+import io.annealdb.query.exec.MeasurementPages;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
@@ -21,15 +23,16 @@ import io.annealdb.query.plan.TimeSplit;
 import io.annealdb.query.plan.Times;
 import io.annealdb.query.regex.GoRegex;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -39,9 +42,6 @@ import java.util.stream.Stream;
  * use.
  */
 final class SchemaReader implements AutoCloseable {
-    /** A name in a set or a map, and in the answer, beside its letters. */
-    private static final int NAME_BYTES = 200;
-
     private final MetadataCatalog metadata;
     private final QueryContext context;
     private final String database;
@@ -50,8 +50,8 @@ final class SchemaReader implements AutoCloseable {
     private final NamesInTime names;
     private final boolean everyPolicy;
 
-    /** A source's name or expression, and the shards it is looked for in. */
-    private record Place(SeriesPredicate measurement, List<ShardSource> shards) {}
+    /** Some series, and the shards they are looked for in. */
+    record Place(SeriesPredicate series, List<ShardSource> shards) {}
 
     /**
      * @param where null without; of series, tags and their values those are read that have a point
@@ -82,6 +82,16 @@ final class SchemaReader implements AutoCloseable {
                         split.max() == null ? Long.MAX_VALUE : max);
     }
 
+    /** Tables that are read as they are asked for; this reader is closed with them. */
+    QueryResult streamed(Function<SchemaReader, Iterator<ResultSeries>> tables) {
+        try {
+            return QueryResult.of(tables.apply(this), this::close);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
     String database() {
         return database;
     }
@@ -94,64 +104,10 @@ final class SchemaReader implements AutoCloseable {
     /**
      * Measurements that meet the condition, which must speak of tags alone.
      *
-     * @param max only the first so many are needed; more may come
+     * @param wanted how many will be read, at most
      */
-    SortedSet<String> measurements(List<Source.Measurement> sources, int max) {
-        List<Place> places = places(sources);
-        int each = MeasurementNames.isUnion(condition) ? max : Integer.MAX_VALUE;
-        return new MeasurementNames(series -> withSeries(places, series, each)).meeting(condition);
-    }
-
-    private SortedSet<String> withSeries(List<Place> places, SeriesPredicate series, int max) {
-        Union names = new Union();
-        for (Place place : places) {
-            open.askMerged(
-                    place.shards,
-                    new Question.Measurements(
-                            new SeriesPredicate.All(List.of(place.measurement, series)), max),
-                    names::add);
-        }
-        return names.all;
-    }
-
-    /** Of sorted sets, which mostly have the same names. */
-    private final class Union {
-        private SortedSet<String> all = ImmutableSortedSet.of();
-
-        void add(SortedSet<String> some) {
-            if (some.isEmpty() || some.equals(all)) {
-                return;
-            }
-            SortedSet<String> before = all;
-            // Two sorted runs: sorting them is one merge.
-            all =
-                    ImmutableSortedSet.copyOf(
-                            ImmutableList.<String>builderWithExpectedSize(all.size() + some.size())
-                                    .addAll(all)
-                                    .addAll(some)
-                                    .build());
-            context.hold(heapBytes(all) - heapBytes(before));
-        }
-    }
-
-    private static long heapBytes(Set<String> names) {
-        long bytes = 0;
-        for (String name : names) {
-            bytes += NAME_BYTES + name.length();
-        }
-        return bytes;
-    }
-
-    private void addAll(Set<String> some, Set<String> names) {
-        for (String name : some) {
-            if (names.add(name)) {
-                hold(name);
-            }
-        }
-    }
-
-    private void hold(String name) {
-        context.hold(NAME_BYTES + name.length());
+    Iterator<String> measurements(List<Source.Measurement> sources, long wanted) {
+        return new MeasurementNames(open, places(sources), condition, wanted, context);
     }
 
     /**
@@ -163,25 +119,19 @@ final class SchemaReader implements AutoCloseable {
 
     /** The tags that series have, whether they match or not. */
     SortedSet<String> everyTag(List<Source.Measurement> sources) {
+        return everyTagIn(places(sources));
+    }
+
+    private SortedSet<String> everyTagIn(List<Place> places) {
         SortedSet<String> tags = new TreeSet<>();
-        for (Place place : places(sources)) {
-            open.askMerged(
-                    place.shards,
-                    new Question.TagKeys(place.measurement),
-                    keys -> keys.values().forEach(tags::addAll));
-        }
+        tagKeys(places, open::askMerged)
+                .forEachRemaining(measurement -> tags.addAll(measurement.getValue()));
         return tags;
     }
 
     /** Measurements that have a series which matches. */
-    SortedSet<String> measurementsOfSeries(List<Source.Measurement> sources) {
-        Union names = new Union();
-        forEachPlace(
-                sources,
-                UnaryOperator.identity(),
-                (shards, predicate) ->
-                        open.askMerged(shards, new Question.Measurements(predicate), names::add));
-        return names.all;
+    Iterator<String> measurementsOfSeries(List<Source.Measurement> sources) {
+        return new MeasurementNames(open, matching(sources), null, Long.MAX_VALUE, context);
     }
 
     /** The series that match. */
@@ -227,19 +177,40 @@ final class SchemaReader implements AutoCloseable {
     }
 
     /** By measurement: the tags of series that match. */
-    SortedMap<String, SortedSet<String>> tagKeys(List<Source.Measurement> sources) {
-        SortedMap<String, SortedSet<String>> out = new TreeMap<>();
-        BiConsumer<String, Set<String>> found =
-                (name, keys) -> addAll(keys, out.computeIfAbsent(name, n -> new TreeSet<>()));
-        forEachPlace(
-                sources,
-                UnaryOperator.identity(),
-                (shards, predicate) ->
-                        names.ask(
-                                shards,
-                                new Question.TagKeys(predicate),
-                                tags -> tags.forEach(found)));
-        return out;
+    Iterator<Map.Entry<String, SortedSet<String>>> tagKeys(List<Source.Measurement> sources) {
+        return tagKeys(matching(sources), names::ask);
+    }
+
+    /** Asks shards for tags, of all times or of some. */
+    private interface TagSource {
+        void ask(
+                List<ShardSource> shards,
+                Question.TagKeys question,
+                Consumer<SortedMap<String, SortedSet<String>>> each);
+    }
+
+    private Iterator<Map.Entry<String, SortedSet<String>>> tagKeys(
+            List<Place> places, TagSource source) {
+        return new MeasurementPages<SortedSet<String>>(
+                context,
+                range -> new MeasurementPage<>(range, Set::size, SchemaReader::union),
+                page -> {
+                    for (Place place : places) {
+                        source.ask(
+                                place.shards,
+                                new Question.TagKeys(place.series, page.range()),
+                                page::addAll);
+                    }
+                });
+    }
+
+    private static SortedSet<String> union(SortedSet<String> some, SortedSet<String> others) {
+        if (some.containsAll(others)) {
+            return some;
+        }
+        SortedSet<String> all = new TreeSet<>(some);
+        all.addAll(others);
+        return all;
     }
 
     /** The values that series which match have. */
@@ -263,13 +234,19 @@ final class SchemaReader implements AutoCloseable {
 
     /** Of the tags that matching series have, those that a filter picks. */
     private Set<String> picked(KeyFilter keys, List<ShardSource> shards, SeriesPredicate series) {
-        Set<String> picked = new TreeSet<>();
-        open.askMerged(
-                shards,
-                new Question.TagKeys(series),
-                tags -> tags.values().forEach(picked::addAll));
+        Set<String> picked = everyTagIn(List.of(new Place(series, shards)));
         picked.removeIf(keys.negate());
         return picked;
+    }
+
+    /** The series of the sources that meet the condition. */
+    private List<Place> matching(List<Source.Measurement> sources) {
+        List<Place> places = new ArrayList<>();
+        forEachPlace(
+                sources,
+                UnaryOperator.identity(),
+                (shards, predicate) -> places.add(new Place(predicate, shards)));
+        return places;
     }
 
     private void forEachPlace(
@@ -280,9 +257,8 @@ final class SchemaReader implements AutoCloseable {
         for (Place place : places(sources)) {
             SeriesPredicate predicate =
                     condition == null
-                            ? place.measurement
-                            : new SeriesPredicate.All(
-                                    List.of(place.measurement, change.apply(tagged)));
+                            ? place.series
+                            : new SeriesPredicate.All(List.of(place.series, change.apply(tagged)));
             context.checkCancelled();
             each.accept(place.shards, predicate);
         }
@@ -333,39 +309,23 @@ final class SchemaReader implements AutoCloseable {
      * The fields by measurement, each with every type it has somewhere: in shards that hold a
      * series which matches.
      */
-    SortedMap<String, SortedMap<String, SortedSet<FieldType>>> fields(
+    Iterator<Map.Entry<String, Map<String, Set<FieldType>>>> fields(
             List<Source.Measurement> sources) {
-        SortedMap<String, SortedMap<String, SortedSet<FieldType>>> out = new TreeMap<>();
-        forEachPlace(
-                sources,
-                UnaryOperator.identity(),
-                (shards, predicate) ->
+        List<Place> places = matching(sources);
+        return new MeasurementPages<>(
+                context,
+                MeasurementPage::ofFields,
+                page -> {
+                    for (Place place : places) {
                         open.askMerged(
-                                shards,
-                                new Question.FieldsByMeasurement(predicate),
-                                some -> some.forEach((name, fields) -> add(name, fields, out))));
-        return out;
+                                place.shards,
+                                new Question.FieldsByMeasurement(place.series, page.range()),
+                                page::addAll);
+                    }
+                });
     }
 
-    private void add(
-            String measurement,
-            Map<String, Set<FieldType>> fields,
-            Map<String, SortedMap<String, SortedSet<FieldType>>> out) {
-        Map<String, SortedSet<FieldType>> all =
-                out.computeIfAbsent(
-                        measurement,
-                        name -> {
-                            hold(name);
-                            return new TreeMap<>();
-                        });
-        fields.forEach((name, types) -> all.computeIfAbsent(name, this::noTypes).addAll(types));
-    }
-
-    private SortedSet<FieldType> noTypes(String field) {
-        hold(field);
-        return new TreeSet<>();
-    }
-
+    /** All series of the sources. */
     private List<Place> places(List<Source.Measurement> sources) {
         if (sources.isEmpty()) {
             return List.of(new Place(new SeriesPredicate.Every(), shardsOf(database)));

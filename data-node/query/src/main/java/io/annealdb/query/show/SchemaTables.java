@@ -1,7 +1,7 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.Iterators;
 import com.google.common.math.LongMath;
-import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.MetadataCatalog;
@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
-/** The tables of SHOW that come from the series and fields of shards. */
+/** The tables of SHOW that come from the series and fields of shards, read as they are sent. */
 public final class SchemaTables {
     private final ShardCatalog shards;
     private final MetadataCatalog metadata;
@@ -35,140 +35,118 @@ public final class SchemaTables {
     }
 
     /** An unknown database has no measurements: so says InfluxDB, here alone. */
-    public List<ResultSeries> measurements(ShowStatement.Measurements show) {
+    public QueryResult measurements(ShowStatement.Measurements show) {
         TimeRefusal.check("SHOW MEASUREMENTS", show.condition());
         refuseFieldComparisons(show.condition(), true);
-        try (SchemaReader reader = reader(show.database(), show.condition())) {
-            if (!metadata.databases().contains(reader.database())) {
-                return List.of();
-            }
-            List<Source.Measurement> sources =
-                    show.source() == null ? List.of() : List.of(show.source());
-            int max =
-                    show.limit() == 0
-                            ? Integer.MAX_VALUE
-                            : Ints.saturatedCast(
-                                    LongMath.saturatedAdd(show.limit(), show.offset()));
-            List<String> names = List.copyOf(reader.measurements(sources, max));
-            return table(
-                    "measurements",
-                    List.of("name"),
-                    Rows.of(Rows.slice(names, show.limit(), show.offset())));
-        }
+        List<Source.Measurement> sources =
+                show.source() == null ? List.of() : List.of(show.source());
+        long wanted =
+                show.limit() == 0
+                        ? Long.MAX_VALUE
+                        : LongMath.saturatedAdd(show.limit(), show.offset());
+        return reader(show.database(), show.condition())
+                .streamed(
+                        reader ->
+                                metadata.databases().contains(reader.database())
+                                        ? column(
+                                                "measurements",
+                                                "name",
+                                                Rows.slice(
+                                                        reader.measurements(sources, wanted),
+                                                        show.limit(),
+                                                        show.offset()))
+                                        : Collections.emptyIterator());
     }
 
     /** SLIMIT and SOFFSET have no effect, as in InfluxDB. */
-    public List<ResultSeries> tagKeys(ShowStatement.TagKeys show) {
+    public QueryResult tagKeys(ShowStatement.TagKeys show) {
         refuseFieldComparisons(show.condition(), false);
-        try (SchemaReader reader = reader(show.database(), show.condition())) {
-            List<ResultSeries> out = new ArrayList<>();
-            reader.tagKeys(show.sources())
-                    .forEach(
-                            (measurement, keys) ->
-                                    out.addAll(
-                                            table(
-                                                    measurement,
-                                                    List.of("tagKey"),
-                                                    Rows.slice(
-                                                            Rows.of(keys),
-                                                            show.limit(),
-                                                            show.offset()))));
-            return out;
-        }
+        return reader(show.database(), show.condition())
+                .streamed(
+                        reader ->
+                                Rows.tables(
+                                        reader.tagKeys(show.sources()),
+                                        List.of("tagKey"),
+                                        keys ->
+                                                Rows.slice(
+                                                        Rows.of(keys),
+                                                        show.limit(),
+                                                        show.offset())));
     }
 
-    /** A table a measurement, with as many rows as there are: they are read on the way. */
+    /** A table a measurement. */
     public QueryResult tagValues(ShowStatement.TagValues show) {
         refuseFieldComparisons(show.condition(), false);
-        return streamed(
-                reader(show.database(), show.condition()),
-                reader ->
-                        new TagValueTables(
-                                TagValueReader.values(
-                                        reader, show.sources(), KeyFilter.of(show.keys()), false),
-                                show.limit(),
-                                show.offset()));
+        return reader(show.database(), show.condition())
+                .streamed(
+                        reader ->
+                                new TagValueTables(
+                                        TagValueReader.values(
+                                                reader,
+                                                show.sources(),
+                                                KeyFilter.of(show.keys()),
+                                                false),
+                                        show.limit(),
+                                        show.offset()));
     }
 
-    private static QueryResult streamed(
-            SchemaReader reader, Function<SchemaReader, Iterator<ResultSeries>> tables) {
-        try {
-            return QueryResult.of(tables.apply(reader), reader::close);
-        } catch (RuntimeException e) {
-            reader.close();
-            throw e;
-        }
+    public QueryResult fieldKeys(ShowStatement.FieldKeys show) {
+        return new SchemaReader(shards, metadata, context, show.database(), null, false)
+                .streamed(
+                        reader ->
+                                Rows.tables(
+                                        reader.fields(show.sources()),
+                                        List.of("fieldKey", "fieldType"),
+                                        fields ->
+                                                Rows.slice(
+                                                        fieldRows(fields),
+                                                        show.limit(),
+                                                        show.offset())));
     }
 
-    public List<ResultSeries> fieldKeys(ShowStatement.FieldKeys show) {
-        try (SchemaReader reader =
-                new SchemaReader(shards, metadata, context, show.database(), null, false)) {
-            List<ResultSeries> out = new ArrayList<>();
-            reader.fields(show.sources())
-                    .forEach(
-                            (measurement, fields) ->
-                                    out.addAll(
-                                            table(
-                                                    measurement,
-                                                    List.of("fieldKey", "fieldType"),
-                                                    Rows.slice(
-                                                            fieldRows(fields),
-                                                            show.limit(),
-                                                            show.offset()))));
-            return out;
-        }
-    }
-
-    private static List<Object[]> fieldRows(SortedMap<String, SortedSet<FieldType>> fields) {
+    private static List<Object[]> fieldRows(Map<String, Set<FieldType>> fields) {
         List<Object[]> rows = new ArrayList<>();
-        fields.forEach(
-                (name, types) ->
-                        types.stream()
-                                .map(FieldType::influxName)
-                                .sorted()
-                                .forEach(type -> rows.add(new Object[] {name, type})));
+        new TreeMap<>(fields)
+                .forEach(
+                        (name, types) ->
+                                types.stream()
+                                        .map(FieldType::influxName)
+                                        .sorted()
+                                        .forEach(type -> rows.add(new Object[] {name, type})));
         return rows;
     }
 
-    /** As many rows as there are: they are read on the way. */
     public QueryResult series(ShowStatement.Series show) {
         refuseFieldComparisons(show.condition(), false);
-        return streamed(
-                reader(show.database(), show.condition()),
-                reader -> {
-                    PagedNames<SeriesKey> series = reader.series(show.sources());
-                    Iterator<SeriesKey> keys = Rows.slice(series, show.limit(), show.offset());
-                    return keys.hasNext()
-                            ? List.of(keysOf(keys)).iterator()
-                            : Collections.emptyIterator();
-                });
+        return reader(show.database(), show.condition())
+                .streamed(
+                        reader ->
+                                column(
+                                        null,
+                                        "key",
+                                        Iterators.transform(
+                                                Rows.slice(
+                                                        reader.series(show.sources()),
+                                                        show.limit(),
+                                                        show.offset()),
+                                                SeriesKey::toString)));
     }
 
-    private static ResultSeries keysOf(Iterator<SeriesKey> series) {
-        return ResultSeries.table(
-                null,
-                List.of("key"),
-                new Iterator<>() {
-                    @Override
-                    public boolean hasNext() {
-                        return series.hasNext();
-                    }
-
-                    @Override
-                    public Object[] next() {
-                        return new Object[] {series.next().toString()};
-                    }
-                });
+    /** A table of one column; none without values. */
+    private static Iterator<ResultSeries> column(
+            String table, String column, Iterator<String> values) {
+        if (!values.hasNext()) {
+            return Collections.emptyIterator();
+        }
+        return Iterators.singletonIterator(
+                ResultSeries.table(
+                        table,
+                        List.of(column),
+                        Iterators.transform(values, value -> new Object[] {value})));
     }
 
     private SchemaReader reader(String database, Expr condition) {
         return new SchemaReader(shards, metadata, context, database, condition, true);
-    }
-
-    /** No rows: no table. */
-    private static List<ResultSeries> table(
-            String name, List<String> columns, List<Object[]> rows) {
-        return rows.isEmpty() ? List.of() : List.of(ResultSeries.table(name, columns, rows));
     }
 
     /** Where series are meant, a comparison must be one of tags; InfluxDB's words. */

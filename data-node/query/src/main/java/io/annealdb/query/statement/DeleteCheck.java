@@ -1,12 +1,14 @@
 package io.annealdb.query.statement;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DeletingStatement;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.exec.MeasurementPages;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
@@ -14,6 +16,7 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.TimeSplit;
 import io.annealdb.query.plan.Times;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -49,14 +52,27 @@ public final class DeleteCheck {
             String database = context.databaseOr(null);
             try (OpenShards open = new OpenShards(shards, context, first, last)) {
                 for (MetadataCatalog.Policy policy : metadata.policies(database)) {
-                    open.ask(
-                            open.of(database, policy.name()),
-                            new Question.FieldsByMeasurement(series),
-                            (shard, fields) -> check(shard, fields.values(), where.rest()));
+                    check(open, open.of(database, policy.name()), series, where.rest());
                 }
             }
         }
         return !DeletePlan.comparesValues(where.rest(), Set.of());
+    }
+
+    private void check(
+            OpenShards open, List<ShardSource> held, SeriesPredicate series, Expr condition) {
+        new MeasurementPages<>(
+                        context,
+                        MeasurementPage::ofFields,
+                        page ->
+                                open.ask(
+                                        held,
+                                        new Question.FieldsByMeasurement(series, page.range()),
+                                        (shard, fields) -> {
+                                            check(shard, fields.values(), condition);
+                                            page.addAll(fields);
+                                        }))
+                .forEachRemaining(checked -> {});
     }
 
     private static void check(

@@ -29,11 +29,21 @@ public final class ShowExecutor {
      * @throws QueryException with InfluxDB's text, or saying that the statement is not answered yet
      */
     public QueryResult execute(ShowStatement statement, QueryContext context) {
+        SchemaTables schema = new SchemaTables(shards, metadata, context);
+        if (statement instanceof ShowStatement.Measurements show) {
+            return schema.measurements(show);
+        }
         if (statement instanceof ShowStatement.Series show) {
-            return new SchemaTables(shards, metadata, context).series(show);
+            return schema.series(show);
+        }
+        if (statement instanceof ShowStatement.TagKeys show) {
+            return schema.tagKeys(show);
         }
         if (statement instanceof ShowStatement.TagValues show) {
-            return new SchemaTables(shards, metadata, context).tagValues(show);
+            return schema.tagValues(show);
+        }
+        if (statement instanceof ShowStatement.FieldKeys show) {
+            return schema.fieldKeys(show);
         }
         if (statement instanceof ShowStatement.Cardinality show) {
             return new Cardinalities(shards, metadata, context).of(show);
@@ -68,16 +78,6 @@ public final class ShowExecutor {
             return meta.grants(show.user());
         }
 
-        SchemaTables schema = new SchemaTables(shards, metadata, context);
-        if (statement instanceof ShowStatement.Measurements show) {
-            return schema.measurements(show);
-        }
-        if (statement instanceof ShowStatement.TagKeys show) {
-            return schema.tagKeys(show);
-        }
-        if (statement instanceof ShowStatement.FieldKeys show) {
-            return schema.fieldKeys(show);
-        }
         throw new QueryException(statement + " is not supported yet");
     }
 }

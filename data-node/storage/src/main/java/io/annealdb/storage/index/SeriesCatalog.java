@@ -1,6 +1,6 @@
 package io.annealdb.storage.index;
 
-import com.google.common.collect.ImmutableSortedSet;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -110,32 +110,45 @@ final class SeriesCatalog {
         return found;
     }
 
-    /** By measurement: the tags that some series have. */
-    SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some) {
+    /** By measurement in a range: the tags that some series have. */
+    SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some, MeasurementRange range) {
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
+        RoaringBitmap wanted = some;
+        if (!range.isAll()) {
+            SortedSet<String> names = measurements(some, range);
+            // Also one whose series go meanwhile: a shorter answer would say that none follows.
+            names.forEach(name -> found.put(name, new TreeSet<>()));
+            if (range.after() != null || names.size() == range.max()) {
+                wanted = seriesOf(names, some, range.after());
+            }
+        }
         forEachSubset(
-                some,
+                wanted,
                 subset ->
                         subset.addTagKeys(
                                 name -> found.computeIfAbsent(name, first -> new TreeSet<>())));
         return found;
     }
 
-    /** The first so many measurements of some series. */
-    SortedSet<String> measurements(RoaringBitmap some, int max) {
-        List<String> found = new ArrayList<>();
-        forEachSubset(
-                some,
-                subset -> {
-                    int before = found.size();
-                    subset.forEachMeasurement(
-                            name -> {
-                                found.add(name);
-                                return found.size() - before < max;
-                            });
-                });
-        ImmutableSortedSet<String> all = ImmutableSortedSet.copyOf(found);
-        return all.size() > max ? all.headSet(all.asList().get(max)) : all;
+    /**
+     * Those of some series that are of some measurements.
+     *
+     * @param after a name before all of these; null for none
+     */
+    private RoaringBitmap seriesOf(SortedSet<String> names, RoaringBitmap some, String after) {
+        RoaringBitmap found = new RoaringBitmap();
+        if (!names.isEmpty()) {
+            forEachSubset(some, subset -> subset.addSeriesOf(names, after, found));
+        }
+        found.and(some);
+        return found;
+    }
+
+    /** The measurements of some series that are in a range. */
+    SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
+        FirstNames first = new FirstNames(range);
+        forEachSubset(some, subset -> subset.forEachMeasurement(range.after(), first));
+        return first.sorted();
     }
 
     /**

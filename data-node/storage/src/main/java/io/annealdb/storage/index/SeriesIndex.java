@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -463,14 +464,15 @@ public final class SeriesIndex implements Closeable {
         return !numbers.files().isEmpty();
     }
 
-    /** By measurement: the tags that some series have. */
-    public SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some) {
-        return catalog.tagKeys(some);
+    /** By measurement in a range: the tags that some series have. */
+    public SortedMap<String, SortedSet<String>> tagKeys(
+            RoaringBitmap some, MeasurementRange range) {
+        return catalog.tagKeys(some, range);
     }
 
-    /** The first so many measurements of some series. */
-    public SortedSet<String> measurements(RoaringBitmap some, int max) {
-        return catalog.measurements(some, max);
+    /** The measurements of some series that are in a range. */
+    public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
+        return catalog.measurements(some, range);
     }
 
     /**

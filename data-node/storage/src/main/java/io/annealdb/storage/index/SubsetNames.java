@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -29,10 +31,10 @@ final class SubsetNames {
     }
 
     /** As {@link Names#forEach}; where the series are few and the names many, out of their keys. */
-    void forEachMeasurement(Names.Visitor visitor) {
+    void forEachMeasurement(String after, Names.Visitor visitor) {
         Names names = set.measurements();
         if (size >= names.size() / KEY_COST) {
-            names.forEach(some, null, visitor);
+            names.forEach(some, after, visitor);
             return;
         }
         Set<String> found = new HashSet<>();
@@ -49,6 +51,27 @@ final class SubsetNames {
     }
 
     /**
+     * Adds all series that the set has of some measurements.
+     *
+     * @param names at least one
+     * @param after a name before all of them; null for none
+     */
+    void addSeriesOf(SortedSet<String> names, String after, RoaringBitmap found) {
+        String last = names.last();
+        forEachMeasurement(
+                after,
+                name -> {
+                    if (name.compareTo(last) > 0) {
+                        return false;
+                    }
+                    if (names.contains(name)) {
+                        Bitmaps.addTo(found, set.measurements().of(name));
+                    }
+                    return true;
+                });
+    }
+
+    /**
      * Tries each tag on each measurement; where these pairs far outnumber the series, reads the
      * keys.
      *
@@ -56,7 +79,7 @@ final class SubsetNames {
      */
     void addTagKeys(Function<String, Set<String>> tagsOf) {
         Set<String> measurements = new LinkedHashSet<>();
-        forEachMeasurement(measurements::add);
+        forEachMeasurement(null, measurements::add);
         if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
             set.forEach(
                     some,

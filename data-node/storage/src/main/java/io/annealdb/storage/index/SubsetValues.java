@@ -62,6 +62,7 @@ final class SubsetValues {
         String first = after == null ? "" : after.measurement();
         new SubsetNames(set, some)
                 .forEachMeasurement(
+                        null,
                         name -> {
                             if (page.isLeftOut(new TagValue(name, "", ""))) {
                                 return false;

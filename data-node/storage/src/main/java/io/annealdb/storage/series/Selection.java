@@ -129,7 +129,7 @@ public final class Selection {
                     found.or(RoaringBitmap.and(ofFirst, ofAll(others, ofFirst)));
                 }
             } else {
-                found.or(of(part, among));
+                Bitmaps.addTo(found, of(part, among));
             }
         }
         return found;

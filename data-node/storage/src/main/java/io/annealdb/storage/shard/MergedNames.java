@@ -1,6 +1,8 @@
 package io.annealdb.storage.shard;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementPage;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.IndexedNames;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -67,9 +68,9 @@ public final class MergedNames extends IndexedNames {
 
     @Override
     public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate) {
+            SeriesPredicate predicate, MeasurementRange range) {
         boolean byName = isOfMeasurements(predicate);
-        List<String> names = byName ? List.copyOf(measurements(predicate)) : List.of();
+        List<String> names = byName ? List.copyOf(measurements(predicate, range)) : List.of();
         Map<String, Map<String, Set<FieldType>>> all = new HashMap<>();
         BiConsumer<String, Map<String, Set<FieldType>>> add =
                 (name, fields) -> all.merge(name, fields, FieldType::union);
@@ -79,11 +80,13 @@ public final class MergedNames extends IndexedNames {
                 if (byName && !view.hasDeletes()) {
                     names.forEach(name -> add.accept(name, view.fields(name)));
                 } else {
-                    view.fieldsByMeasurement(predicate).forEach(add);
+                    view.fieldsByMeasurement(predicate, range).forEach(add);
                 }
             }
         }
-        return new TreeMap<>(all);
+        MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
+        page.addAll(all);
+        return page.entries();
     }
 
     /** Whether it matches all series of a measurement or none. */

@@ -2,6 +2,7 @@ package io.annealdb.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -82,7 +83,7 @@ class ManyMetricsTest {
             expected.computeIfAbsent(key.measurement(), name -> new TreeSet<>())
                     .addAll(key.tags().keySet());
         }
-        assertThat(index.tagKeys(every(step))).isEqualTo(expected);
+        assertThat(index.tagKeys(every(step), MeasurementRange.ALL)).isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.collect.Maps;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -328,11 +330,20 @@ class SeriesIndexTest {
                 measurements.add(key.measurement());
                 key.tags().forEach((t, v) -> values.add(new TagValue(key.measurement(), t, v)));
             }
-            assertThat(index.measurements(some, Integer.MAX_VALUE)).isEqualTo(measurements);
-            assertThat(index.measurements(some, 2))
+            assertThat(index.measurements(some, MeasurementRange.ALL)).isEqualTo(measurements);
+            assertThat(index.measurements(some, new MeasurementRange(null, 2)))
                     .containsExactlyElementsOf(measurements.stream().limit(2).toList());
-            assertThat(index.tagKeys(some).keySet()).isEqualTo(measurements);
-            assertThat(index.tagKeys(some).values()).allMatch(Set.of("dc", "host")::equals);
+            assertThat(index.tagKeys(some, MeasurementRange.ALL).keySet()).isEqualTo(measurements);
+            assertThat(index.tagKeys(some, MeasurementRange.ALL).values())
+                    .allMatch(Set.of("dc", "host")::equals);
+            for (String after : measurements) {
+                MeasurementRange next = new MeasurementRange(after, 1);
+                List<String> following =
+                        measurements.tailSet(after).stream().skip(1).limit(1).toList();
+                assertThat(index.measurements(some, next)).containsExactlyElementsOf(following);
+                assertThat(index.tagKeys(some, next))
+                        .isEqualTo(Maps.toMap(following, name -> Set.of("dc", "host")));
+            }
             List<TagValue> listed = new ArrayList<>();
             Page<TagValue> page;
             do {
@@ -472,7 +483,7 @@ class SeriesIndexTest {
                         .addAll(key.tags().keySet());
             }
         }
-        assertThat(index.tagKeys(some)).isEqualTo(tags);
+        assertThat(index.tagKeys(some, MeasurementRange.ALL)).isEqualTo(tags);
         Set<String> all = new TreeSet<>();
         tags.values().forEach(all::addAll);
         assertThat(index.tagValues(some, all, Page.Wanted.all()).names())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.points.FieldValue;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.Rows;
@@ -75,7 +76,7 @@ class MergedNamesTest {
 
     private static List<String> fields(NameSource names, SeriesPredicate where) {
         List<String> all = new ArrayList<>();
-        names.fieldsByMeasurement(where)
+        names.fieldsByMeasurement(where, MeasurementRange.ALL)
                 .forEach(
                         (name, fields) ->
                                 fields.forEach(
@@ -83,6 +84,16 @@ class MergedNamesTest {
                                                 types.forEach(
                                                         type -> all.add(name + field + type))));
         return all;
+    }
+
+    private void assertFieldsOneByOne(SeriesPredicate where) throws IOException {
+        String after = null;
+        for (var each : merged().fieldsByMeasurement(where, MeasurementRange.ALL).entrySet()) {
+            assertThat(merged().fieldsByMeasurement(where, new MeasurementRange(after, 1)))
+                    .containsExactly(each);
+            after = each.getKey();
+        }
+        assertThat(merged().fieldsByMeasurement(where, new MeasurementRange(after, 1))).isEmpty();
     }
 
     @ParameterizedTest
@@ -105,6 +116,7 @@ class MergedNamesTest {
                 assertUnion(names -> names.measurements(where));
                 assertUnion(names -> names.tagValues(where, TAGS, Page.Wanted.all()).names());
                 assertUnion(names -> fields(names, where));
+                assertFieldsOneByOne(where);
                 assertThat(merged().count(where, true).exact())
                         .isEqualTo(merged().series(where, Page.Wanted.all()).names().size());
             }

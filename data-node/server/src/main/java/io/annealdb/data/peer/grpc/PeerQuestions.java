@@ -142,7 +142,8 @@ final class PeerQuestions {
             return answer.get();
         }
         return NameSource.fieldsOf(
-                ask(shard, new Question.Measurements(question.where()), asItIs),
+                ask(shard, new Question.Measurements(question.where(), question.range()), asItIs),
+                question.range(),
                 name -> ask(shard, new Question.Fields(name), asItIs));
     }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesKey;
@@ -65,14 +66,12 @@ final class QuestionMessages {
                             QuestionCase.MEASUREMENTS,
                             false,
                             (question, out) ->
-                                    out.setMeasurements(ReadMessages.encode(question.where()))
-                                            .setMeasurementsMax(question.max()),
+                                    encode(question.range(), out)
+                                            .setMeasurements(ReadMessages.encode(question.where())),
                             request ->
                                     new Question.Measurements(
                                             ReadMessages.predicate(request.getMeasurements()),
-                                            request.getMeasurementsMax() > 0
-                                                    ? request.getMeasurementsMax()
-                                                    : Integer.MAX_VALUE),
+                                            range(request)),
                             (names, out) -> out.addAllMeasurements(names),
                             (question, parts) ->
                                     ImmutableSortedSet.copyOf(parts.get(0).getMeasurementsList())),
@@ -81,10 +80,12 @@ final class QuestionMessages {
                             QuestionCase.TAG_KEYS,
                             false,
                             (question, out) ->
-                                    out.setTagKeys(ReadMessages.encode(question.where())),
+                                    encode(question.range(), out)
+                                            .setTagKeys(ReadMessages.encode(question.where())),
                             request ->
                                     new Question.TagKeys(
-                                            ReadMessages.predicate(request.getTagKeys())),
+                                            ReadMessages.predicate(request.getTagKeys()),
+                                            range(request)),
                             QuestionMessages::encodeTags,
                             (question, parts) -> tags(parts.get(0))),
                     new Form<Question.TagValues, Page<TagValue>>(
@@ -152,12 +153,14 @@ final class QuestionMessages {
                             QuestionCase.FIELDS_BY_MEASUREMENT,
                             false,
                             (question, out) ->
-                                    out.setFieldsByMeasurement(
-                                            ReadMessages.encode(question.where())),
+                                    encode(question.range(), out)
+                                            .setFieldsByMeasurement(
+                                                    ReadMessages.encode(question.where())),
                             request ->
                                     new Question.FieldsByMeasurement(
                                             ReadMessages.predicate(
-                                                    request.getFieldsByMeasurement())),
+                                                    request.getFieldsByMeasurement()),
+                                            range(request)),
                             (all, out) ->
                                     all.forEach(
                                             (name, fields) ->
@@ -292,6 +295,29 @@ final class QuestionMessages {
                         ? merged.names().ofShards(shards)
                         : question,
                 List.of(reply));
+    }
+
+    /**
+     * A peer of an earlier release may know a maximum but not a start, so one that counts from a
+     * start travels with it.
+     */
+    private static NamesRequest.Builder encode(MeasurementRange range, NamesRequest.Builder out) {
+        if (range.after() == null) {
+            return out.setMeasurementsMax(range.max());
+        }
+        out.getMeasurementsAfterBuilder().setName(range.after()).setMax(range.max());
+        return out;
+    }
+
+    private static MeasurementRange range(NamesRequest request) {
+        if (request.hasMeasurementsAfter()) {
+            return new MeasurementRange(
+                    request.getMeasurementsAfter().getName(),
+                    request.getMeasurementsAfter().getMax());
+        }
+        return request.getMeasurementsMax() > 0
+                ? new MeasurementRange(null, request.getMeasurementsMax())
+                : MeasurementRange.ALL;
     }
 
     private static void encode(Question.TagValues question, NamesRequest.Builder out) {

@@ -3,6 +3,7 @@ package io.annealdb.data.peer.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesColumns;
@@ -65,7 +66,23 @@ class QuestionMessagesTest {
     @Test
     void everyQuestionAndItsAnswerArriveAsTheyWereSent() {
         travels(new Question.Measurements(SOME), new TreeSet<>(Set.of("cpu", "mem")));
-        travels(new Question.Measurements(SOME, 1), new TreeSet<>(Set.of("cpu")));
+        travels(
+                new Question.Measurements(SOME, new MeasurementRange(null, 1)),
+                new TreeSet<>(Set.of("cpu")));
+        MeasurementRange later = new MeasurementRange("", 2);
+        travels(new Question.Measurements(SOME, later), new TreeSet<>(Set.of("cpu")));
+        travels(new Question.TagKeys(SOME, later), new TreeMap<>(Map.of("cpu", new TreeSet<>())));
+        travels(
+                new Question.FieldsByMeasurement(SOME, later),
+                new TreeMap<>(Map.of("cpu", Map.of())));
+        assertThat(
+                        QuestionMessages.encode(
+                                        new ShardId(1),
+                                        new Question.Measurements(SOME, later),
+                                        false)
+                                .getMeasurementsMax())
+                .as("a peer that does not know the start must not stop early")
+                .isZero();
         SeriesSketch sketch = new SeriesSketch();
         sketch.add(KEY);
         travels(new Question.SeriesCount(SOME, true), sketch);

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.KeySort;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
@@ -27,12 +28,12 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedSet<String> measurements(SeriesPredicate predicate) {
-        return firstMeasurements(predicate, Integer.MAX_VALUE);
+        return measurements(predicate, MeasurementRange.ALL);
     }
 
     @Override
-    public SortedSet<String> firstMeasurements(SeriesPredicate predicate, int max) {
-        return index.measurements(visible(predicate), max);
+    public SortedSet<String> measurements(SeriesPredicate predicate, MeasurementRange range) {
+        return index.measurements(visible(predicate), range);
     }
 
     @Override
@@ -62,7 +63,13 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedMap<String, SortedSet<String>> tagKeys(SeriesPredicate predicate) {
-        return index.tagKeys(visible(predicate));
+        return tagKeys(predicate, MeasurementRange.ALL);
+    }
+
+    @Override
+    public SortedMap<String, SortedSet<String>> tagKeys(
+            SeriesPredicate predicate, MeasurementRange range) {
+        return index.tagKeys(visible(predicate), range);
     }
 
     @Override

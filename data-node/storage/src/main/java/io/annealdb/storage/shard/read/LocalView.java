@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanCost;
@@ -240,8 +241,9 @@ public final class LocalView extends IndexedNames implements ShardView {
 
             @Override
             public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-                    SeriesPredicate predicate) {
-                return NameSource.fieldsOf(measurements(predicate), LocalView.this::fields);
+                    SeriesPredicate predicate, MeasurementRange range) {
+                return NameSource.fieldsOf(
+                        measurements(predicate, range), range, LocalView.this::fields);
             }
         };
     }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.index.OrderedSeries;
 import io.annealdb.storage.index.SeriesIndex;
@@ -84,7 +85,7 @@ final class WalkedCandidates implements Candidates {
     @Override
     public Set<String> measurements() {
         if (size >= LocalView.LISTED_MIN) {
-            return index.measurements(numbers, Integer.MAX_VALUE);
+            return index.measurements(numbers, MeasurementRange.ALL);
         }
         Set<String> names = new HashSet<>();
         forEach(each -> names.add(each.key().measurement()));

@@ -1,0 +1,104 @@
+package io.annealdb.query.select;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.MeasurementPage;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.regex.GoRegex;
+import io.annealdb.query.rows.FoundMeasurement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the measurements that a regular expression in FROM means, and their fields. */
+final class MatchingMeasurements {
+    private final OpenShards open;
+    private final List<ShardSource> shards;
+    private final SeriesPredicate matching;
+
+    /**
+     * The fields of a measurement.
+     *
+     * @param parts of each node or shard that has any; changed by {@link #and}
+     */
+    private record Held(List<Map<String, Set<FieldType>>> parts) {
+        static Held of(Map<String, Set<FieldType>> fields) {
+            List<Map<String, Set<FieldType>>> parts = new ArrayList<>(1);
+            if (!fields.isEmpty()) {
+                parts.add(fields);
+            }
+            return new Held(parts);
+        }
+
+        /** Equal parts say no more than one of them. */
+        Held and(Held other) {
+            other.parts.stream().filter(part -> !parts.contains(part)).forEach(parts::add);
+            return this;
+        }
+
+        int fieldCount() {
+            int count = 0;
+            for (Map<String, Set<FieldType>> part : parts) {
+                count += part.size();
+            }
+            return count;
+        }
+
+        boolean hasSeveralTypes() {
+            return Iterables.any(
+                    parts, part -> Iterables.any(part.values(), types -> types.size() > 1));
+        }
+    }
+
+    MatchingMeasurements(OpenShards open, List<ShardSource> shards, String regex) {
+        this.open = open;
+        this.shards = shards;
+        this.matching = new SeriesPredicate.MeasurementMatches(GoRegex.compile(regex));
+    }
+
+    /** By name. */
+    List<FoundMeasurement> find(QueryContext context) {
+        MeasurementPages<Held> all =
+                new MeasurementPages<>(
+                        context,
+                        range -> new MeasurementPage<>(range, Held::fieldCount, Held::and),
+                        this::fill);
+        List<FoundMeasurement> found = new ArrayList<>();
+        Held last = null; // most have the fields of the one before
+        while (all.hasNext()) {
+            context.checkCancelled();
+            Map.Entry<String, Held> next = all.next();
+            Held held = next.getValue();
+            if (!held.parts.isEmpty()) {
+                found.add(
+                        held.equals(last)
+                                ? Iterables.getLast(found).named(next.getKey())
+                                : FoundMeasurement.stored(next.getKey(), open, shards, held.parts));
+                last = held;
+            }
+        }
+        return found;
+    }
+
+    private void fill(MeasurementPage<Held> page) {
+        Question.FieldsByMeasurement question =
+                new Question.FieldsByMeasurement(matching, page.range());
+        open.askMerged(shards, question, some -> add(some, page));
+        // Several types of a field are read differently in one shard than in several.
+        if (shards.size() > 1 && Iterables.any(page.entries().values(), Held::hasSeveralTypes)) {
+            page.clear();
+            open.ask(shards, question, (shard, some) -> add(some, page));
+        }
+    }
+
+    private static void add(
+            Map<String, Map<String, Set<FieldType>>> some, MeasurementPage<Held> page) {
+        some.forEach((name, fields) -> page.add(name, Held.of(fields)));
+    }
+}

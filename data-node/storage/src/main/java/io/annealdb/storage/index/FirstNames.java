@@ -1,0 +1,43 @@
+package io.annealdb.storage.index;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.annealdb.points.MeasurementRange;
+import io.annealdb.storage.series.Names;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Picks the measurements of a range out of any number, in any order, and holds twice as many at
+ * most. For one thread.
+ */
+final class FirstNames implements Names.Visitor {
+    private final MeasurementRange range;
+    private List<String> names = new ArrayList<>();
+
+    /** No name after it is in the range; null while any may be. */
+    private String last;
+
+    FirstNames(MeasurementRange range) {
+        this.range = range;
+    }
+
+    @Override
+    public boolean name(String name) {
+        if (last != null && name.compareTo(last) >= 0) {
+            return false;
+        }
+        if (!range.isBefore(name)) {
+            names.add(name);
+            if (names.size() / 2 >= range.max()) {
+                names = new ArrayList<>(sorted());
+                last = names.size() == range.max() ? names.get(names.size() - 1) : null;
+            }
+        }
+        return true;
+    }
+
+    ImmutableSortedSet<String> sorted() {
+        ImmutableSortedSet<String> all = ImmutableSortedSet.copyOf(names);
+        return all.size() > range.max() ? all.headSet(all.asList().get(range.max())) : all;
+    }
+}

@@ -10,11 +10,15 @@ import io.annealdb.data.http.answer.MsgpackAnswer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpHeaderValue;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -140,6 +144,25 @@ final class Exchange {
         }
     }
 
+    /**
+     * From any thread: resets the connection, so that a write that waits fails. A client of
+     * HTTP/1.0 would take a connection that is merely closed for the end of the body.
+     */
+    void abort() {
+        EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
+        while (end instanceof EndPoint.Wrapper encrypted) {
+            end = encrypted.unwrap();
+        }
+        try {
+            if (end.getTransport() instanceof NetworkChannel socket) {
+                socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+            }
+        } catch (IOException e) {
+            // It is closed already.
+        }
+        end.close();
+    }
+
     void closeAfterReply() {
         response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
@@ -213,6 +236,9 @@ final class Exchange {
             response.getHeaders().put(HttpHeader.CONTENT_ENCODING, "gzip");
         } else if (length >= 0) {
             response.getHeaders().put(HttpHeader.CONTENT_LENGTH, length);
+        } else {
+            // Also with "Connection: close": else a body that breaks off looks like a whole one.
+            response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, HttpHeaderValue.CHUNKED);
         }
         OutputStream out = Content.Sink.asOutputStream(response);
         return packed ? GzipBody.to(out, length) : out;

@@ -117,7 +117,7 @@ final class QueryEndpoint implements Endpoint {
                                 exchange.method().equals("GET"),
                                 chunkRows(form),
                                 config.limits().rowsMax());
-                AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn);
+                AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn, running);
                 run.writeTo(format(accepted, buffer, Epoch.parse(form.get("epoch")), pretty));
             } catch (QueryException tooMany) {
                 AnswerBuffer buffer =
@@ -201,7 +201,11 @@ final class QueryEndpoint implements Endpoint {
     }
 
     private AnswerBuffer buffer(
-            Exchange exchange, String contentType, StatementRun run, QueryLine.Turn turn) {
+            Exchange exchange,
+            String contentType,
+            StatementRun run,
+            QueryLine.Turn turn,
+            RunningQuery running) {
         return new AnswerBuffer(
                 config.heldBytesMax(),
                 bytes -> {
@@ -211,8 +215,16 @@ final class QueryEndpoint implements Endpoint {
                         exchange.setHeader("X-Anneal-Incomplete", incomplete);
                     }
                     return turn.to(
-                            exchange.open(run.unavailable() ? 503 : 200, contentType, bytes));
+                            exchange.open(run.unavailable() ? 503 : 200, contentType, bytes),
+                            () -> abortIfEnded(exchange, running));
                 });
+    }
+
+    /** A query that waits for its client cannot end, and would keep its memory until that reads. */
+    private static void abortIfEnded(Exchange exchange, RunningQuery running) {
+        if (running.isEnded()) {
+            exchange.abort();
+        }
     }
 
     /** For a client that has its reply already; what goes wrong is told to the log alone. */

@@ -40,8 +40,12 @@ final class QueryLine {
 
     /** Of one query. */
     interface Turn extends AutoCloseable {
-        /** The stream to the client; while it is blocked for long, other queries run. */
-        default OutputStream to(OutputStream client) {
+        /**
+         * The stream to the client; while it is blocked for long, other queries run.
+         *
+         * @param whileBlocked run now and then for that long, by another thread
+         */
+        default OutputStream to(OutputStream client, Runnable whileBlocked) {
             return client;
         }
 
@@ -50,12 +54,14 @@ final class QueryLine {
     }
 
     private final class Running implements Turn {
+        private volatile Runnable whileBlocked; // null until it sends
         private boolean sending; // guarded by this, as all below
         private boolean blocked; // on the same bytes since the last check
         private boolean suspended;
 
         @Override
-        public OutputStream to(OutputStream client) {
+        public OutputStream to(OutputStream client, Runnable whileBlocked) {
+            this.whileBlocked = whileBlocked;
             return new FilterOutputStream(client) {
                 @Override
                 public void write(int one) throws IOException {
@@ -103,12 +109,15 @@ final class QueryLine {
             suspensions.release();
         }
 
-        private synchronized void suspendBlocked() {
-            if (sending && blocked && !suspended && suspensions.tryAcquire()) {
+        /** Returns whether it is blocked since the last call. */
+        private synchronized boolean suspendBlocked() {
+            boolean stuck = sending && blocked;
+            if (stuck && !suspended && suspensions.tryAcquire()) {
                 suspended = true;
                 turns.release();
             }
             blocked = sending;
+            return stuck;
         }
 
         @Override
@@ -124,7 +133,11 @@ final class QueryLine {
 
     /** Suspends queries that are blocked on their clients since the last call. */
     void suspendBlocked() {
-        running.forEach(Running::suspendBlocked);
+        for (Running query : running) {
+            if (query.suspendBlocked()) {
+                query.whileBlocked.run();
+            }
+        }
     }
 
     /**

@@ -251,6 +251,11 @@ public final class QueryRegistry {
         }
 
         @Override
+        public boolean isEnded() {
+            return cancelled || tooLarge;
+        }
+
+        @Override
         public QueryMemory.Room room() {
             return room;
         }

@@ -25,6 +25,11 @@ public interface RunningQuery extends AutoCloseable {
         }
     }
 
+    /** Whether it was cancelled, or is ended for the heap; for any thread. */
+    default boolean isEnded() {
+        return false;
+    }
+
     /** Tells the log whose it is: a user's, "" if nobody has logged in, at an address. */
     default void askedBy(String user, String address) {}
 

@@ -1,6 +1,7 @@
 package io.annealdb.data.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.annealdb.data.query.ReadMode;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -344,6 +346,7 @@ class QueryEndpointTest {
             String rest =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(rest).contains("19999]]}]}]}");
+            assertThat(rest).as("the client can tell that it has all").endsWith("\r\n0\r\n\r\n");
         }
     }
 
@@ -496,6 +499,25 @@ class QueryEndpointTest {
                 assertThat(socket.getInputStream().read()).isEqualTo('H');
                 await().atMost(Duration.ofMinutes(1)).until(() -> impatient.open == 0);
             }
+        }
+    }
+
+    /** HTTP/1.0 has no chunks: only a reset says that the body is not whole. */
+    @Test
+    void aQueryThatIsKilledDoesNotWaitForItsClient() throws IOException {
+        api.answers(SELECT, 10_000_000);
+        try (Socket socket = new Socket("127.0.0.1", api.port())) {
+            String request = "GET /query?" + ServedApi.form("q", SELECT) + " HTTP/1.0\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().read()).isEqualTo('H');
+            api.killed = true;
+            await().until(
+                            () -> {
+                                api.checkBlockedQueries();
+                                return api.open == 0;
+                            });
+            assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
+                    .isInstanceOf(SocketException.class);
         }
     }
 

@@ -45,7 +45,7 @@ class QueryLineTest {
                 CompletableFuture.runAsync(
                         () -> {
                             try (QueryLine.Turn turn = line.await(SELECT);
-                                    OutputStream client = turn.to(blocked(begun))) {
+                                    OutputStream client = turn.to(blocked(begun), () -> {})) {
                                 client.write(new byte[10]);
                             } catch (IOException e) {
                                 throw new AssertionError(e);

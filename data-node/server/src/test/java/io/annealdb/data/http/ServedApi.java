@@ -98,6 +98,7 @@ final class ServedApi
     volatile String warning = "";
     volatile int open;
     volatile int cancelled;
+    volatile boolean killed;
 
     private final HttpClient client = HttpClient.newHttpClient();
     final Accounts accounts;
@@ -210,6 +211,10 @@ final class ServedApi
         repairs.add(
                 by.authorization() + (by.known() ? "" : "?") + " changes " + job + " to " + wanted);
         return wanted;
+    }
+
+    void checkBlockedQueries() {
+        server.suspendBlockedQueries();
     }
 
     int port() {
@@ -348,6 +353,11 @@ final class ServedApi
             @Override
             public void cancel() {
                 cancelled++;
+            }
+
+            @Override
+            public boolean isEnded() {
+                return killed;
             }
 
             @Override

@@ -132,6 +132,35 @@ public interface ShardContent extends NameSource {
                     series, fields, first, last, ascending, rowsMax, ranges, ranking, filter);
         }
 
+        /**
+         * The same with limits that count the rows of each series in one shard. Which rows are the
+         * first of all may change between two views of it; these are among them in both.
+         */
+        public Scan unranked() {
+            return unranked(series, minTime, maxTime);
+        }
+
+        /** As {@link #unranked}, of the rows of one series that follow the one at a time. */
+        public Scan restOf(SeriesKey one, long time) {
+            SeriesPredicate only = new SeriesPredicate.SeriesIs(one);
+            return ascending
+                    ? unranked(only, time + 1, maxTime)
+                    : unranked(only, minTime, time - 1);
+        }
+
+        private Scan unranked(SeriesPredicate some, long first, long last) {
+            return new Scan(
+                    some,
+                    fields,
+                    first,
+                    last,
+                    ascending,
+                    rowsMax,
+                    ranges,
+                    Optional.empty(),
+                    filter.map(each -> new Filter(each.picker, each.rowsMax, Optional.empty())));
+        }
+
         /** The same, where the limit counts the rows of a series in all shards together. */
         public Scan limitedAcrossShards() {
             if (filteredRowsMax() == Long.MAX_VALUE) {

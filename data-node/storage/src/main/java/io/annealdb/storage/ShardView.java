@@ -34,6 +34,18 @@ public interface ShardView extends ShardContent, Closeable {
     /** All parts of a scan in one, as {@link Part#rows} gives them. */
     Iterator<SeriesColumns> scan(Scan scan);
 
+    /**
+     * What a scan has left after a point that it has delivered, from this view or an earlier one;
+     * in parts as {@link #parts} gives them.
+     */
+    List<Part> partsAfter(Scan scan, SeriesKey series, long time, int partsMax);
+
+    /**
+     * Heap of rows and keys that have gone into files since the view was made: they stay for its
+     * sake. For any thread.
+     */
+    long outdatedBytes();
+
     /** The sum of each series with a value in that cell, or in the subcells of a narrowed one. */
     SeriesSums seriesSums(int window, int bucket);
 

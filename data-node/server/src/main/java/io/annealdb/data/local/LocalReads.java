@@ -13,7 +13,6 @@ import io.annealdb.image.ShardPlace;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.ShardRoot;
@@ -33,8 +32,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads of this node's own copies; a copy that may lack points refuses, unless told not to. */
+/**
+ * Reads of this node's own copies; a copy that may miss points refuses, unless it is read as it is.
+ */
 public final class LocalReads implements ShardReads {
+    private static final long OUTDATED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
+    private final OpenScans scans = new OpenScans();
     private final ScanAhead.Room ahead = new ScanAhead.Room(Runtime.getRuntime().maxMemory() / 16);
     private final ShardPlaces places = new ShardPlaces();
     private final Scheduler helpers;
@@ -70,18 +74,21 @@ public final class LocalReads implements ShardReads {
 
     @Override
     public ColumnStream scan(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
-        ShardView view = view(shard, asItIs);
-        try {
-            List<ShardContent.Part> parts = view.parts(scan, cores > 1 ? Integer.MAX_VALUE : 1);
-            return new ViewStream(
-                    shard, view, new ScanAhead(parts, cores, helpers::execute, ahead));
-        } catch (DamagedException e) {
-            view.close();
-            throw damaged(shard, e);
-        } catch (RuntimeException e) {
-            view.close();
-            throw e;
-        }
+        return RenewableScan.begin(view(shard, asItIs), scan, new Copy(shard, asItIs), scans);
+    }
+
+    /**
+     * Keeps what scans hold of flushed caches within its bound; call it periodically.
+     *
+     * @return how many scans have to go on in a new view for that
+     */
+    public int boundOutdatedScans() {
+        return scans.releaseAbove(OUTDATED_BYTES_MAX);
+    }
+
+    /** The same for a heap that is nearly full: they may hold nothing of these. */
+    public int releaseOutdatedScans() {
+        return scans.releaseAbove(0);
     }
 
     @Override
@@ -113,7 +120,7 @@ public final class LocalReads implements ShardReads {
 
     private boolean isWhole(ShardId id) {
         try {
-            return read(id, false, shard -> true);
+            return read(id, Needed.CURRENT, shard -> true);
         } catch (RefusedException e) {
             return false;
         }
@@ -126,23 +133,32 @@ public final class LocalReads implements ShardReads {
 
     /** The files of a copy that is whole, pinned. */
     public PinnedFiles files(ShardId shard) {
-        return read(shard, false, Shard::pinFiles);
+        return read(shard, Needed.CURRENT, Shard::pinFiles);
     }
 
     /** The root of a copy that is whole. */
     public ShardRoot rootOfWhole(ShardId shard) {
-        return read(shard, false, Shard::root);
+        return read(shard, Needed.CURRENT, Shard::root);
     }
 
     private ShardView view(ShardId id, boolean asItIs) {
-        return read(id, asItIs, Shard::view);
+        return read(id, asItIs ? Needed.ANY : Needed.CURRENT, Shard::view);
     }
 
     private interface Opened<T> {
         T of(Shard shard) throws IOException;
     }
 
-    private <T> T read(ShardId id, boolean asItIs, Opened<T> opened) {
+    /** Which copy will do. */
+    private enum Needed {
+        ANY,
+        WHOLE,
+        /** Whole, and no hints may wait for it. */
+        CURRENT
+    }
+
+    private <T> T read(ShardId id, Needed needed, Opened<T> opened) {
+        boolean asItIs = needed == Needed.ANY;
         ClusterImage image = cluster.image();
         Optional<ShardPlace> place = places.of(image, id);
         Optional<Owner> owner = place.flatMap(known -> known.shard().owner(self));
@@ -160,6 +176,9 @@ public final class LocalReads implements ShardReads {
                 return opened.of(shard);
             }
             checkWhole(shard, owner.get());
+            if (needed == Needed.CURRENT) {
+                checkNoHints(id);
+            }
             return ifStillWhole(shard, opened.of(shard));
         } catch (DamagedException e) {
             throw damaged(id, e);
@@ -211,6 +230,9 @@ public final class LocalReads implements ShardReads {
         if (!trouble.isEmpty()) {
             throw notWhole(id, trouble);
         }
+    }
+
+    private void checkNoHints(ShardId id) {
         List<NodeId> holders = behind.apply(id);
         if (!holders.isEmpty()) {
             throw new RefusedException(
@@ -245,50 +267,34 @@ public final class LocalReads implements ShardReads {
                 .orElse("");
     }
 
-    /** Closes its view at the end, early or not. */
-    private final class ViewStream implements ColumnStream {
+    private final class Copy implements RenewableScan.Source {
         private final ShardId shard;
-        private final ShardView view;
-        private final ScanAhead runs;
-        private boolean closed;
+        private final boolean asItIs;
 
-        ViewStream(ShardId shard, ShardView view, ScanAhead runs) {
+        Copy(ShardId shard, boolean asItIs) {
             this.shard = shard;
-            this.view = view;
-            this.runs = runs;
+            this.asItIs = asItIs;
+        }
+
+        /** Hints that have come up since the scan began are of writes that it need not show. */
+        @Override
+        public ShardView view() {
+            return read(shard, asItIs ? Needed.ANY : Needed.WHOLE, Shard::view);
         }
 
         @Override
-        public boolean hasNext() {
-            try {
-                boolean more = !closed && runs.hasNext();
-                if (!more) {
-                    close();
-                }
-                return more;
-            } catch (DamagedException e) {
-                close();
-                throw damaged(shard, e);
-            }
+        public int partsMax() {
+            return cores > 1 ? Integer.MAX_VALUE : 1;
         }
 
         @Override
-        public SeriesColumns next() {
-            try {
-                return runs.next();
-            } catch (DamagedException e) {
-                close();
-                throw damaged(shard, e);
-            }
+        public ScanAhead rows(List<ShardContent.Part> parts) {
+            return new ScanAhead(parts, cores, helpers::execute, ahead);
         }
 
         @Override
-        public void close() {
-            if (!closed) {
-                closed = true;
-                runs.close();
-                view.close();
-            }
+        public RuntimeException damaged(DamagedException cause) {
+            return LocalReads.this.damaged(shard, cause);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.data.node;
 
+import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.account.Accounts;
 import io.annealdb.data.continuous.ContinuousQueries;
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
  */
 final class ClientSide {
     private static final Duration LOOK_FOR_OVERDUE = Duration.ofSeconds(1);
+    private static final Duration OUTDATED_SCANS_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SLOW_CLIENTS_INTERVAL = Duration.ofSeconds(1);
 
     private ClientSide() {}
@@ -122,13 +124,13 @@ final class ClientSide {
         continuous.start();
         Scheduler.Task overdue = scheduler.every(LOOK_FOR_OVERDUE, parts.queries()::endOverdue);
         opened.keep(overdue::cancel);
-        HeapWatch heap =
-                new HeapWatch(
-                        () -> {
-                            if (!parts.queries().endLargest()) {
-                                parts.engine().heapIsNearlyFull(HeapWatch::liveShare);
-                            }
-                        });
+        Counter renewed = metrics.counter("query.renewed");
+        Scheduler.Task outdated =
+                scheduler.every(
+                        OUTDATED_SCANS_INTERVAL,
+                        () -> renewed.inc(parts.ownCopies().boundOutdatedScans()));
+        opened.keep(outdated::cancel);
+        HeapWatch heap = new HeapWatch(() -> makeRoom(parts, renewed));
         opened.keep(heap::close);
         HttpConfig served =
                 HttpConfig.defaults(
@@ -163,6 +165,15 @@ final class ClientSide {
                 scheduler.every(SLOW_CLIENTS_INTERVAL, api::suspendBlockedQueries);
         opened.keep(slowClients::cancel);
         return api;
+    }
+
+    /** Does the least harmful thing that frees heap; the next collection says whether that did. */
+    private static void makeRoom(DataNodeParts parts, Counter renewed) {
+        int scans = parts.ownCopies().releaseOutdatedScans();
+        renewed.inc(scans);
+        if (scans == 0 && !parts.queries().endLargest()) {
+            parts.engine().heapIsNearlyFull(HeapWatch::liveShare);
+        }
     }
 
     private static NodeHealth health(Supplier<Optional<String>> trouble, DataNodeParts parts) {

@@ -11,7 +11,6 @@ import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.PeerWatch;
 import io.annealdb.data.peer.Peers;
-import io.annealdb.data.peer.ShardReads;
 import io.annealdb.data.query.QueryRegistry;
 import io.annealdb.data.repair.Adoption;
 import io.annealdb.data.repair.ForegroundGuard;
@@ -275,7 +274,7 @@ public final class DataNodeParts implements Closeable {
     }
 
     /** This node's copies, for the queries that run here. */
-    ShardReads ownCopies() {
+    LocalReads ownCopies() {
         return reads;
     }
 

@@ -93,6 +93,8 @@ public final class RowCache {
     /** Of the keys of these, the bytes beyond {@link #USUAL_KEY_BYTES}. */
     private long longKeyBytes;
 
+    private volatile long flushedBytes;
+
     public RowCache() {
         this(-1);
     }
@@ -102,6 +104,16 @@ public final class RowCache {
      */
     public RowCache(int highestIdBefore) {
         this.highestIdBefore = highestIdBefore;
+    }
+
+    /** Its rows are in a file: only readers that began before keep it in the heap. */
+    public void markFlushed() {
+        flushedBytes = size().heap();
+    }
+
+    /** Its heap once it is flushed, 0 before; for any thread. */
+    public long flushedBytes() {
+        return flushedBytes;
     }
 
     /** An empty cache to take the place of this one. */

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the engine does so that its node does not run out of heap. Each of its parts has a bound,
- * but not their sum: the indexes of open files grow with the data, and a long reader keeps a cache
- * that was flushed.
+ * but not their sum: the indexes of open files grow with the data, and a long aggregate keeps a
+ * cache that was flushed.
  *
  * <pre>
  *   none ── a collection leaves little ──▶ short: small caches and merges, for a minute

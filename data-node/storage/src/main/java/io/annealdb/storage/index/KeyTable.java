@@ -2,6 +2,7 @@ package io.annealdb.storage.index;
 
 import io.annealdb.points.ByteHash;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keys of series in the order in which they came: an open table over pages of bytes. No array is
@@ -20,6 +21,9 @@ final class KeyTable {
 
     /** A key lies in one of them; a long one has its own. */
     private byte[][] pages = {new byte[FIRST_BYTES]};
+
+    /** Shared with readers, which must not keep the table itself. */
+    private final AtomicLong writtenBytes = new AtomicLong();
 
     private int page;
     private int used; // of that page
@@ -85,7 +89,12 @@ final class KeyTable {
      * @param first the number of the first; the others follow it
      */
     KeysInMemory keys(int first) {
-        return new KeysInMemory(first, pages, offset, length, count);
+        return new KeysInMemory(first, pages, offset, length, count, writtenBytes);
+    }
+
+    /** Its keys are in a file: only readers that began before keep them in the heap. */
+    void markWritten() {
+        writtenBytes.set(heapBytes() - (long) Integer.BYTES * slots.length);
     }
 
     private void growEntries() {

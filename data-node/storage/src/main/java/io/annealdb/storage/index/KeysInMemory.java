@@ -3,6 +3,7 @@ package io.annealdb.storage.index;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.series.KeyVisitor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -16,18 +17,31 @@ public final class KeysInMemory {
     private final int[] offset;
     private final int[] length;
     private final int size;
+    private final AtomicLong writtenBytes;
 
     /**
      * @param first the number of the first key
      * @param pages as {@link KeyTable} has them, in which nothing of the first {@code size} keys is
      *     written any more
      */
-    KeysInMemory(int first, byte[][] pages, int[] offset, int[] length, int size) {
+    KeysInMemory(
+            int first,
+            byte[][] pages,
+            int[] offset,
+            int[] length,
+            int size,
+            AtomicLong writtenBytes) {
         this.first = first;
         this.pages = pages;
         this.offset = offset;
         this.length = length;
         this.size = size;
+        this.writtenBytes = writtenBytes;
+    }
+
+    /** Their heap once they are written to a file, 0 before. */
+    public long writtenBytes() {
+        return writtenBytes.get();
     }
 
     /** Whether it has the keys of all these numbers. */

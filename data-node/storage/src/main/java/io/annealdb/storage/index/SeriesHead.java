@@ -57,6 +57,10 @@ final class SeriesHead implements SeriesSet {
         return keys.heapBytes() + postings.bytes();
     }
 
+    void markWritten() {
+        keys.markWritten();
+    }
+
     KeysInMemory keys() {
         return keys.keys(first);
     }

@@ -65,6 +65,11 @@ public final class SeriesListing implements Closeable {
         return subsets;
     }
 
+    /** Heap of its keys that have been written to a file since it was made. */
+    public long writtenBytes() {
+        return Each.sum(newest, KeysInMemory::writtenBytes);
+    }
+
     /** The key of a number that is here. */
     public SeriesKey key(int number) {
         for (KeysInMemory keys : newest) {

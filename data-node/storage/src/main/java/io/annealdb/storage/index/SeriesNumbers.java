@@ -53,6 +53,7 @@ final class SeriesNumbers {
 
     /** Those that were leaving are in a file. */
     void endLeaving(List<SeriesFile> others) {
+        leaving.markWritten();
         leaving = null;
         files = List.copyOf(others);
     }

@@ -51,6 +51,7 @@ public final class ShardReads {
             assertThat(firstRows(view, fields, false)).isEqualTo(ends(rows, TreeMap::lastEntry));
             assertThat(tallies(view, fields, true)).isEqualTo(tallies(view, fields, false));
             assertEdges(view, fields);
+            assertScanGoesOn(view, fields, visible.size() % 2 == 0);
             assertTagsAreThoseOfSeries(view);
             assertSeriesInTime(view, visible.keySet());
             assertThat(view.series(new SeriesPredicate.Every()))
@@ -79,6 +80,39 @@ public final class ShardReads {
             forgetting.add(0, values);
             forgetting.commit(RewritePace.FREE);
         }
+    }
+
+    private record Point(SeriesKey series, long time) {}
+
+    /** After some point, a scan has exactly those left that follow it. */
+    private static void assertScanGoesOn(ShardView view, List<String> fields, boolean ascending) {
+        ShardView.Scan scan =
+                new ShardView.Scan(
+                        new SeriesPredicate.Every(),
+                        fields,
+                        Long.MIN_VALUE,
+                        Long.MAX_VALUE,
+                        ascending);
+        List<Point> all = points(view.parts(scan, 3));
+        if (!all.isEmpty()) {
+            int at = new Random(all.size()).nextInt(all.size());
+            assertThat(points(view.partsAfter(scan, all.get(at).series, all.get(at).time, 3)))
+                    .isEqualTo(all.subList(at + 1, all.size()));
+        }
+    }
+
+    private static List<Point> points(List<ShardView.Part> parts) {
+        List<Point> points = new ArrayList<>();
+        for (ShardView.Part part : parts) {
+            part.rows()
+                    .forEachRemaining(
+                            run -> {
+                                for (int row = 0; row < run.size(); row++) {
+                                    points.add(new Point(run.series(), run.times()[row]));
+                                }
+                            });
+        }
+        return points;
     }
 
     /** In a stretch of time, so that it cuts blocks. */

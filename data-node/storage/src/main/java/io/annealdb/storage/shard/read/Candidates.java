@@ -25,6 +25,9 @@ interface Candidates extends Iterable<Candidate> {
     /** Of the series. */
     Set<String> measurements();
 
+    /** Those with a higher key; not to be asked of a part. */
+    Candidates after(SeriesKey key);
+
     /** The same series in parts of about the same size, one after another. */
     List<Candidates> parts(int partsMax);
 }

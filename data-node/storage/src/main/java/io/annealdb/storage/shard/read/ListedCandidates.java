@@ -92,6 +92,21 @@ final class ListedCandidates implements Candidates {
     }
 
     @Override
+    public Candidates after(SeriesKey key) {
+        int low = from;
+        int high = to;
+        while (low < high) {
+            int middle = low + high >>> 1;
+            if (keys.apply(ids[middle]).compareTo(key) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return new ListedCandidates(ids, low, to, keys, numbers);
+    }
+
+    @Override
     public List<Candidates> parts(int partsMax) {
         int count = Math.min(partsMax, size());
         List<Candidates> parts = new ArrayList<>(count);

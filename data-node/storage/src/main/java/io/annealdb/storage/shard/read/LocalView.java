@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
@@ -69,7 +70,8 @@ public final class LocalView extends IndexedNames implements ShardView {
     private final Map<String, Map<String, Set<FieldType>>> types;
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
     private SeriesReader probe; // null until it is needed
-    private SeriesListing listing; // null until it is needed
+    private volatile KeysInMemory newestKeys; // null until series are listed by them
+    private volatile SeriesListing listing; // null until it is needed
     private RoaringBitmap ids;
     private CellSeries cells; // null until asked for
     private Optional<SnapshotSubcells> subcells; // null until asked for
@@ -140,6 +142,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         }
         KeysInMemory known = index.keysInMemory();
         if (known.hasAll(found)) {
+            newestKeys = known;
             int[] ids = new SeriesOrder(known::key).of(found.toArray(), snapshot.files());
             return new ListedCandidates(ids, known::key, found);
         }
@@ -368,6 +371,30 @@ public final class LocalView extends IndexedNames implements ShardView {
                 progress != null && progress.hasAnswers()
                         ? unanswered(scan.series(), progress)
                         : candidates(scan.series());
+        return parts(scan, series, progress, partsMax);
+    }
+
+    @Override
+    public List<Part> partsAfter(Scan scan, SeriesKey series, long time, int partsMax) {
+        List<Part> parts = new ArrayList<>(parts(scan.restOf(series, time), 1));
+        parts.addAll(
+                parts(scan.unranked(), candidates(scan.series()).after(series), null, partsMax));
+        return parts;
+    }
+
+    @Override
+    public long outdatedBytes() {
+        KeysInMemory keys = newestKeys;
+        SeriesListing listed = listing;
+        return Each.sum(snapshot.caches(), part -> part.cache().flushedBytes())
+                + (keys == null ? 0 : keys.writtenBytes())
+                + (listed == null ? 0 : listed.writtenBytes());
+    }
+
+    /**
+     * @param progress null unless the scan has one
+     */
+    private List<Part> parts(Scan scan, Candidates series, ShardProgress progress, int partsMax) {
         if (series.size() == 0) {
             return List.of();
         }

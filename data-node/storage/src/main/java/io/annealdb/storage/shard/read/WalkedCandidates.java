@@ -93,13 +93,21 @@ final class WalkedCandidates implements Candidates {
     }
 
     @Override
+    public Candidates after(SeriesKey key) {
+        return within(KeyRange.after(key.bytes()), size);
+    }
+
+    private Candidates within(KeyRange keys, int count) {
+        return new WalkedCandidates(index, listing, numbers, series, keys, count);
+    }
+
+    @Override
     public List<Candidates> parts(int partsMax) {
         List<KeyRange> ranges = series.parts(partsMax);
         List<Candidates> parts = new ArrayList<>();
         for (KeyRange each : ranges) {
-            parts.add(
-                    new WalkedCandidates(
-                            index, listing, numbers, series, each, size / ranges.size()));
+            each.notBefore(range.from())
+                    .ifPresent(left -> parts.add(within(left, size / ranges.size())));
         }
         return parts;
     }

@@ -196,6 +196,7 @@ public final class ShardState {
         underLock(
                 () -> {
                     listSwitch.run();
+                    flushing.markFlushed();
                     flushing = null;
                     countCacheBytes();
                 });

@@ -28,6 +28,7 @@ final class StartScript {
                     "--sun-misc-unsafe",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=",
+                    "-XX:GCLockerRetryAllocationCount=",
                     "-XX:SharedArchiveFile=",
                     "-Xlog:cds",
                     "-XX:Tier0",

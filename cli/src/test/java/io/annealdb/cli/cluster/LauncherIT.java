@@ -2,8 +2,14 @@ package io.annealdb.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.io.TempDir;
 
 class LauncherIT {
     @Test
@@ -22,5 +28,18 @@ class LauncherIT {
 
         assertThat(process.waitFor()).isEqualTo(2);
         assertThat(said).contains("größe");
+    }
+
+    /** Without the flag a node on busy cores ends for heap while half of that is garbage. */
+    @Test
+    @Tag("long")
+    @EnabledForJreRange(max = JRE.JAVA_21)
+    void allocationsOfNodesWaitForCollectionsThatNativeCodeDelays(@TempDir Path dir)
+            throws IOException {
+        DevCluster.start(dir, 1, 1).close();
+
+        assertThat(dir.resolve("run").resolve("data-1.start"))
+                .content()
+                .contains("-XX:GCLockerRetryAllocationCount=100");
     }
 }

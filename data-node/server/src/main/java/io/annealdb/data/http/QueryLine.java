@@ -22,19 +22,22 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class QueryLine {
     private final Semaphore turns;
-    private final Semaphore suspensions;
+
+    /** Held from a query's first turn to its end: one that is suspended keeps its memory. */
+    private final Semaphore places;
+
     private final Set<Running> running = ConcurrentHashMap.newKeySet();
     private final int most;
     private final AtomicInteger come = new AtomicInteger();
 
     /**
      * @param atOnceMax queries that run
-     * @param suspendedMax queries that are suspended
+     * @param suspendedMax how many more may have begun, since some are suspended
      * @param threads of all requests
      */
     QueryLine(int atOnceMax, int suspendedMax, int threads) {
         this.turns = new Semaphore(atOnceMax, true);
-        this.suspensions = new Semaphore(suspendedMax);
+        this.places = new Semaphore(atOnceMax + suspendedMax, true);
         this.most = threads / 2;
     }
 
@@ -106,13 +109,12 @@ final class QueryLine {
             synchronized (this) {
                 suspended = false;
             }
-            suspensions.release();
         }
 
         /** Returns whether it is blocked since the last call. */
         private synchronized boolean suspendBlocked() {
             boolean stuck = sending && blocked;
-            if (stuck && !suspended && suspensions.tryAcquire()) {
+            if (stuck && !suspended) {
                 suspended = true;
                 turns.release();
             }
@@ -125,8 +127,11 @@ final class QueryLine {
             running.remove(this);
             synchronized (this) {
                 sending = false;
-                (suspended ? suspensions : turns).release();
+                if (!suspended) {
+                    turns.release();
+                }
             }
+            places.release();
             come.decrementAndGet();
         }
     }
@@ -158,6 +163,7 @@ final class QueryLine {
                             + " run or wait on this node; ask again later, or another node (SHOW"
                             + " QUERIES and KILL QUERY are served)");
         }
+        places.acquireUninterruptibly();
         turns.acquireUninterruptibly();
         Running query = new Running();
         running.add(query);

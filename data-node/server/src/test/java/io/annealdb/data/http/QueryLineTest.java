@@ -7,6 +7,7 @@ import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ class QueryLineTest {
     private final CountDownLatch reads = new CountDownLatch(1);
 
     /** Of a client that reads nothing until the test says so. */
-    private OutputStream blocked(CountDownLatch begun) {
+    private static OutputStream blocked(CountDownLatch begun, CountDownLatch reads) {
         return new OutputStream() {
             @Override
             public void write(int one) {
@@ -40,12 +41,17 @@ class QueryLineTest {
     }
 
     private CompletableFuture<Void> answerOneWhoDoesNotRead() {
+        return answerOneWhoWaitsFor(reads);
+    }
+
+    private CompletableFuture<Void> answerOneWhoWaitsFor(CountDownLatch reads) {
         CountDownLatch begun = new CountDownLatch(1);
         CompletableFuture<Void> answered =
                 CompletableFuture.runAsync(
                         () -> {
                             try (QueryLine.Turn turn = line.await(SELECT);
-                                    OutputStream client = turn.to(blocked(begun), () -> {})) {
+                                    OutputStream client =
+                                            turn.to(blocked(begun, reads), () -> {})) {
                                 client.write(new byte[10]);
                             } catch (IOException e) {
                                 throw new AssertionError(e);
@@ -74,6 +80,21 @@ class QueryLineTest {
         running.close();
         stuck.join();
         line.await(SELECT).close();
+    }
+
+    @Test
+    void aClientThatReadsAgainDoesNotWaitForThoseThatDoNot() {
+        CountDownLatch readsFirst = new CountDownLatch(1);
+        List<CompletableFuture<Void>> stuck = new ArrayList<>();
+        for (CountDownLatch latch : List.of(readsFirst, reads, reads)) {
+            stuck.add(answerOneWhoWaitsFor(latch));
+            line.suspendBlocked();
+            line.suspendBlocked();
+        }
+        readsFirst.countDown();
+        assertThat(stuck.get(0)).succeedsWithin(Duration.ofSeconds(20));
+        reads.countDown();
+        stuck.forEach(CompletableFuture::join);
     }
 
     @Test

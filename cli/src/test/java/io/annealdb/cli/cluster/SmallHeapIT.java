@@ -2,9 +2,15 @@ package io.annealdb.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +30,9 @@ class SmallHeapIT {
     private static final int WEEKS = 40;
     private static final int HOSTS = 3_000;
     private static final int FIELDS = 30;
+
+    /** So many rows of each host fill a cache. */
+    private static final int ROUNDS = 25;
 
     @Test
     void aggregatesReadMoreStatisticsThanTheHeapHolds(@TempDir Path dir) throws IOException {
@@ -147,6 +156,43 @@ class SmallHeapIT {
             assertThat(cluster.query(1, "d", "SHOW FIELD KEYS").json().at("/results/0/series"))
                     .hasSize(200_001);
         }
+    }
+
+    /** Each begins while another cache takes the rows, and reads on when all are flushed. */
+    @Test
+    void clientsThatPauseDoNotKeepFlushedCaches(@TempDir Path dir) throws Exception {
+        List<BufferedReader> paused = new ArrayList<>();
+        try (DevCluster cluster = DevCluster.withHeap(dir, "160m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            URI select =
+                    URI.create(
+                            "http://127.0.0.1:%d/query?db=d&q=SELECT+*+FROM+cpu+WHERE+time+%%3C+%d+GROUP+BY+*"
+                                    .formatted(cluster.httpPort(), ROUNDS));
+            for (int round = 0; round < 10 * ROUNDS; round++) {
+                if (round > 0 && round % ROUNDS == 0) {
+                    URLConnection client = select.toURL().openConnection();
+                    client.setRequestProperty("Accept", "text/csv");
+                    paused.add(
+                            new BufferedReader(
+                                    new InputStreamReader(
+                                            client.getInputStream(), StandardCharsets.UTF_8)));
+                }
+                cluster.mustWrite(1, "d", "one", floats(round));
+            }
+            for (BufferedReader answer : paused) {
+                try (answer) {
+                    assertThat(answer.lines().count()).isEqualTo(1 + ROUNDS * HOSTS);
+                }
+            }
+        }
+    }
+
+    private static String floats(int time) {
+        String fields =
+                IntStream.range(0, FIELDS)
+                        .mapToObj(field -> "f" + field + "=" + (time + field) + ".125")
+                        .collect(Collectors.joining(","));
+        return lines(0, HOSTS, host -> "cpu,host=h" + host + " " + fields + " " + time);
     }
 
     /** Labels as cAdvisor's. */

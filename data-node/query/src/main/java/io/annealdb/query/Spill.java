@@ -87,6 +87,18 @@ public final class Spill implements Closeable {
         return at;
     }
 
+    /** Replaces bytes that {@link #append} has written. */
+    public synchronized void overwrite(long at, byte[] bytes) {
+        checkOpen();
+        try {
+            for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
+                file.write(left, at + left.position());
+            }
+        } catch (IOException e) {
+            throw failed("written to", e);
+        }
+    }
+
     private long begin(long bytes) {
         checkOpen();
         try {

@@ -7,6 +7,8 @@ import io.annealdb.data.http.answer.CsvAnswer;
 import io.annealdb.data.http.answer.Epoch;
 import io.annealdb.data.http.answer.JsonAnswer;
 import io.annealdb.data.http.answer.MsgpackAnswer;
+import io.annealdb.data.query.RunningQuery;
+import io.annealdb.query.Spill;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,7 +55,12 @@ final class Exchange {
                 switch (QueryEndpoint.accepted(header("Accept"))) {
                     case "csv" -> buffer -> new CsvAnswer(buffer, Epoch.RFC3339);
                     case "msgpack" ->
-                            buffer -> new MsgpackAnswer(buffer, Epoch.RFC3339, Integer.MAX_VALUE);
+                            buffer ->
+                                    new MsgpackAnswer(
+                                            buffer,
+                                            Epoch.RFC3339,
+                                            Integer.MAX_VALUE,
+                                            () -> Spill.NONE);
                     default -> buffer -> new JsonAnswer(buffer, Epoch.RFC3339, false);
                 };
     }
@@ -145,10 +152,14 @@ final class Exchange {
     }
 
     /**
-     * From any thread: resets the connection, so that a write that waits fails. A client of
-     * HTTP/1.0 would take a connection that is merely closed for the end of the body.
+     * From any thread, for a query that waits for its client, and so can neither end nor give back
+     * its memory: resets the connection. A client of HTTP/1.0 would take one that is merely closed
+     * for the end of the body.
      */
-    void abort() {
+    void abortIfEnded(RunningQuery query) {
+        if (!query.isEnded()) {
+            return;
+        }
         EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
         while (end instanceof EndPoint.Wrapper encrypted) {
             end = encrypted.unwrap();
@@ -193,13 +204,6 @@ final class Exchange {
             if (!method().equals("HEAD")) {
                 out.write(bytes);
             }
-        }
-    }
-
-    /** A body that is packed already, as its Content-Encoding says. */
-    void reply(int status, String contentType, byte[] packed) throws IOException {
-        try (OutputStream out = open(status, contentType, packed.length)) {
-            out.write(packed);
         }
     }
 

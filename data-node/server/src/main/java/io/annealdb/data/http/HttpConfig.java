@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * @param bodyBytesAtOnceMax of all request bodies in memory together; beyond it a write is a 503
  * @param parsesAtOnceMax bodies of line protocol that are parsed at the same time
  * @param heldBytesMax of an answer before its headers go out; see {@code AnswerBuffer}
- * @param msgpackBytesMax of one document of MessagePack, which cannot be streamed
+ * @param documentBytesMax of an answer that cannot be streamed: MessagePack, a remote read
  * @param queriesAtOnceMax that run; others wait
  * @param threadsMax requests that are served at once, half of them queries; others wait
  * @param idleTimeout after which a silent connection is closed, unless the client waits for an
@@ -28,7 +28,7 @@ public record HttpConfig(
         long bodyBytesAtOnceMax,
         int parsesAtOnceMax,
         int heldBytesMax,
-        int msgpackBytesMax,
+        int documentBytesMax,
         int queriesAtOnceMax,
         int threadsMax,
         Duration idleTimeout,
@@ -62,7 +62,7 @@ public record HttpConfig(
         }
         if (parsesAtOnceMax < 1
                 || heldBytesMax < 1
-                || msgpackBytesMax < 1
+                || documentBytesMax < 1
                 || queriesAtOnceMax < 1
                 || threadsMax < 8) {
             throw new IllegalArgumentException(
@@ -70,8 +70,8 @@ public record HttpConfig(
                             + parsesAtOnceMax
                             + ", held="
                             + heldBytesMax
-                            + ", msgpack="
-                            + msgpackBytesMax
+                            + ", document="
+                            + documentBytesMax
                             + ", queries="
                             + queriesAtOnceMax
                             + ", threads="
@@ -105,7 +105,7 @@ public record HttpConfig(
                 bodiesMax,
                 Runtime.getRuntime().availableProcessors(),
                 MIB,
-                64 * MIB,
+                1024 * MIB,
                 (int) Math.max(QUERIES_MIN, Math.min(heap / QUERY_BYTES, THREADS / 4)),
                 THREADS,
                 Duration.ofMinutes(5),

@@ -17,6 +17,7 @@ import io.annealdb.data.query.RunningQuery;
 import io.annealdb.data.query.Statements;
 import io.annealdb.meta.client.account.AccessRefusedException;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.Spill;
 import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.grammar.ParseException;
@@ -84,7 +85,7 @@ final class QueryEndpoint implements Endpoint {
             String accepted = accepted(exchange.header("Accept"));
             Parameters form = QueryForm.read(exchange, config.bodyBytesMax(), bodies);
             boolean pretty = form.get("pretty").equals("true");
-            exchange.writeErrorsAs(buffer -> format(accepted, buffer, Epoch.RFC3339, pretty));
+            exchange.writeErrorsAs(buffer -> errorFormat(accepted, buffer, pretty));
             List<Statement> statements = parse(form);
             StatementAudit audit = StatementAudit.of(exchange);
             try {
@@ -118,13 +119,14 @@ final class QueryEndpoint implements Endpoint {
                                 chunkRows(form),
                                 config.limits().rowsMax());
                 AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn, running);
-                run.writeTo(format(accepted, buffer, Epoch.parse(form.get("epoch")), pretty));
+                Epoch epoch = Epoch.parse(form.get("epoch"));
+                run.writeTo(format(accepted, buffer, epoch, pretty, () -> running.room().spill()));
             } catch (QueryException tooMany) {
                 AnswerBuffer buffer =
                         new AnswerBuffer(
                                 config.heldBytesMax(),
                                 bytes -> exchange.open(200, contentType(accepted), bytes));
-                AnswerFormat format = format(accepted, buffer, Epoch.RFC3339, pretty);
+                AnswerFormat format = errorFormat(accepted, buffer, pretty);
                 format.begin();
                 format.beginStatement(0);
                 format.failStatement(tooMany.getMessage());
@@ -216,15 +218,8 @@ final class QueryEndpoint implements Endpoint {
                     }
                     return turn.to(
                             exchange.open(run.unavailable() ? 503 : 200, contentType, bytes),
-                            () -> abortIfEnded(exchange, running));
+                            () -> exchange.abortIfEnded(running));
                 });
-    }
-
-    /** A query that waits for its client cannot end, and would keep its memory until that reads. */
-    private static void abortIfEnded(Exchange exchange, RunningQuery running) {
-        if (running.isEnded()) {
-            exchange.abort();
-        }
     }
 
     /** For a client that has its reply already; what goes wrong is told to the log alone. */
@@ -249,7 +244,7 @@ final class QueryEndpoint implements Endpoint {
                                 run.incompleteShards();
                                 return OutputStream.nullOutputStream();
                             });
-            run.writeTo(format("json", nowhere, Epoch.RFC3339, false));
+            run.writeTo(new JsonAnswer(nowhere, Epoch.RFC3339, false, helpers));
             error = run.error();
         } catch (QueryException | Refusal tooMany) {
             error = tooMany.getMessage();
@@ -282,10 +277,15 @@ final class QueryEndpoint implements Endpoint {
         return "json";
     }
 
-    private AnswerFormat format(String kind, AnswerBuffer buffer, Epoch epoch, boolean pretty) {
+    private AnswerFormat errorFormat(String kind, AnswerBuffer buffer, boolean pretty) {
+        return format(kind, buffer, Epoch.RFC3339, pretty, () -> Spill.NONE);
+    }
+
+    private AnswerFormat format(
+            String kind, AnswerBuffer buffer, Epoch epoch, boolean pretty, Supplier<Spill> spill) {
         return switch (kind) {
             case "csv" -> new CsvAnswer(buffer, epoch);
-            case "msgpack" -> new MsgpackAnswer(buffer, epoch, config.msgpackBytesMax());
+            case "msgpack" -> new MsgpackAnswer(buffer, epoch, config.documentBytesMax(), spill);
             default -> new JsonAnswer(buffer, epoch, pretty, helpers);
         };
     }

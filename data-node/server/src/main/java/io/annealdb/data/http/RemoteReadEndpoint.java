@@ -2,6 +2,7 @@ package io.annealdb.data.http;
 
 import com.codahale.metrics.MetricRegistry;
 import com.codahale.metrics.Timer;
+import io.annealdb.data.http.answer.DocumentBytes;
 import io.annealdb.data.http.prometheus.MessageTooLargeException;
 import io.annealdb.data.http.prometheus.RemoteSeries;
 import io.annealdb.data.image.ClusterView;
@@ -14,6 +15,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.SelectStatement;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -59,9 +61,7 @@ final class RemoteReadEndpoint implements Endpoint {
                             ReadMode.CLUSTER,
                             false,
                             exchange.access());
-            byte[] response = read(exchange, statements, request);
-            exchange.setHeader("Content-Encoding", "snappy");
-            exchange.reply(200, "application/x-protobuf", response);
+            answer(exchange, statements, request);
         }
     }
 
@@ -71,32 +71,45 @@ final class RemoteReadEndpoint implements Endpoint {
         }
     }
 
-    private byte[] read(Exchange exchange, List<SelectStatement> statements, QueryRequest request) {
-        RemoteSeries series = new RemoteSeries(config.msgpackBytesMax());
-        SortedSet<ShardId> incomplete = new TreeSet<>();
+    private void answer(Exchange exchange, List<SelectStatement> statements, QueryRequest request)
+            throws IOException {
         try (QueryLine.Turn turn = line.await(statements);
                 RunningQuery running =
                         executor.begin(() -> QueryEndpoint.text(statements), request.database())) {
             running.askedBy(exchange.access().user(), exchange.sender());
             exchange.onBroken(running::cancel);
+            RemoteSeries series =
+                    new RemoteSeries(
+                            config.documentBytesMax(),
+                            new DocumentBytes(() -> running.room().spill()));
+            SortedSet<ShardId> incomplete = new TreeSet<>();
             for (SelectStatement statement : statements) {
                 try (StatementAnswer answer = executor.execute(statement, request, running)) {
                     running.answered(series.add(answer));
                     incomplete.addAll(answer.incomplete().keySet());
                 }
             }
+            if (!incomplete.isEmpty()) {
+                exchange.setHeader("X-Anneal-Incomplete", StatementRun.named(incomplete));
+            }
+            exchange.setHeader("Content-Encoding", "snappy");
+            OutputStream body =
+                    turn.to(
+                            exchange.open(200, "application/x-protobuf", -1),
+                            () -> exchange.abortIfEnded(running));
+            series.packTo(body);
+            body.close(); // not after a failure: the body would look whole
         } catch (QueryException e) {
+            if (exchange.replied()) {
+                throw e;
+            }
             throw new Refusal(e.passes() ? 503 : 400, e.getMessage());
         } catch (MessageTooLargeException e) {
             throw new Refusal(
                     400,
                     "more than the "
-                            + config.msgpackBytesMax()
+                            + config.documentBytesMax()
                             + " bytes that an answer may have; select fewer series or less time");
         }
-        if (!incomplete.isEmpty()) {
-            exchange.setHeader("X-Anneal-Incomplete", StatementRun.named(incomplete));
-        }
-        return series.packed();
     }
 }

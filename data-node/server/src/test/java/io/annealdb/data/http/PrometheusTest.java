@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
-import io.annealdb.data.http.prometheus.SnappyBlock;
 import io.annealdb.data.node.RealCluster;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
@@ -25,8 +25,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +77,7 @@ class PrometheusTest {
     }
 
     private static byte[] written(Series series) {
-        return SnappyBlock.pack(WriteRequest.newBuilder().addSeries(series).build().toByteArray());
+        return packed(WriteRequest.newBuilder().addSeries(series).build().toByteArray());
     }
 
     @Test
@@ -105,13 +107,12 @@ class PrometheusTest {
     void whatCannotBeStoredIsNotAcknowledged() {
         String path = "/api/v1/prom/write?db=db";
         WriteRequest version2 = WriteRequest.newBuilder().setUnknownFields(unknown(5)).build();
-        assertThat(post(path, SnappyBlock.pack(version2.toByteArray())).statusCode())
-                .isEqualTo(415);
+        assertThat(post(path, packed(version2.toByteArray())).statusCode()).isEqualTo(415);
         Series histogram = up().toBuilder().setUnknownFields(unknown(4)).build();
         assertThat(post(path, written(histogram)).statusCode()).isEqualTo(415);
         assertThat(api.written).isEmpty();
         WriteRequest both = WriteRequest.newBuilder().addSeries(histogram).addSeries(up(1)).build();
-        HttpResponse<byte[]> reply = post(path, SnappyBlock.pack(both.toByteArray()));
+        HttpResponse<byte[]> reply = post(path, packed(both.toByteArray()));
         assertThat(reply.statusCode()).isEqualTo(400);
         assertThat(reply.body())
                 .asString()
@@ -157,7 +158,7 @@ class PrometheusTest {
 
     @Test
     void aMessageThatUnpacksBeyondTheLimitIsTooLarge() {
-        byte[] packed = SnappyBlock.pack(new byte[ServedApi.BODY_BYTES_MAX + 1]);
+        byte[] packed = packed(new byte[ServedApi.BODY_BYTES_MAX + 1]);
         assertThat(packed).hasSizeLessThan(ServedApi.BODY_BYTES_MAX);
         assertThat(post("/api/v1/prom/write?db=db", packed).statusCode()).isEqualTo(413);
     }
@@ -173,8 +174,48 @@ class PrometheusTest {
                         .setEndMs(2)
                         .addAllMatchers(List.of(matchers))
                         .build();
-        return SnappyBlock.pack(
-                ReadRequest.newBuilder().addSelections(selection).build().toByteArray());
+        return packed(ReadRequest.newBuilder().addSelections(selection).build().toByteArray());
+    }
+
+    private static byte[] packed(byte[] message) {
+        SnappyCompressor compressor = new SnappyCompressor();
+        byte[] out = new byte[compressor.maxCompressedLength(message.length)];
+        return Arrays.copyOf(
+                out, compressor.compress(message, 0, message.length, out, 0, out.length));
+    }
+
+    @Test
+    void anAnswerOfSeveralPagesIsOneBlock() throws IOException {
+        int rows = 15_000;
+        api.answers.put(
+                "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999 GROUP BY *",
+                () ->
+                        List.of(samples("a", rows), samples("none", 0), samples("b", rows))
+                                .iterator());
+        HttpResponse<byte[]> reply =
+                post(
+                        "/api/v1/prom/read?db=db",
+                        asked(matcher(Matcher.Kind.EQUAL, "__name__", "up")));
+        List<Sample> expected =
+                IntStream.range(0, rows)
+                        .mapToObj(
+                                row -> Sample.newBuilder().setTimeMs(row - 5).setValue(row).build())
+                        .toList();
+        assertThat(ReadResponse.parseFrom(unpacked(reply.body())).getResults(0).getSeriesList())
+                .extracting(Series::getSamplesList)
+                .containsExactly(expected, expected);
+    }
+
+    /** One each ms, the first ones before 1970. */
+    private static ResultSeries samples(String job, int rows) {
+        return new ResultSeries(
+                "up",
+                Map.of("job", job),
+                List.of("time", "value"),
+                true,
+                IntStream.range(0, rows)
+                        .mapToObj(row -> new Object[] {(row - 5) * 1_000_000L, (double) row})
+                        .iterator());
     }
 
     @Test
@@ -252,8 +293,7 @@ class PrometheusTest {
                             .addMatchers(matcher(Matcher.Kind.EQUAL, "__name__", "up"))
                             .build();
             byte[] question = ReadRequest.newBuilder().addSelections(up).build().toByteArray();
-            byte[] answer =
-                    post(client, cluster, 2, "/api/v1/prom/read?db=db", SnappyBlock.pack(question));
+            byte[] answer = post(client, cluster, 2, "/api/v1/prom/read?db=db", packed(question));
             assertThat(ReadResponse.parseFrom(unpacked(answer)).getResults(0).getSeriesList())
                     .containsExactly(up(1.5, 3));
         }

@@ -1,12 +1,14 @@
 package io.annealdb.data.http.answer;
 
+import io.annealdb.query.Spill;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
- * InfluxDB's answer as MessagePack. A document, which is the whole answer or one chunk, is made in
- * memory: see {@link MsgpackBytes}.
+ * InfluxDB's answer as MessagePack. A document, which is the whole answer or one chunk, is made
+ * before it is sent: see {@link MsgpackBytes}.
  */
 public final class MsgpackAnswer implements AnswerFormat {
     private final AnswerBuffer out;
@@ -25,10 +27,11 @@ public final class MsgpackAnswer implements AnswerFormat {
 
     /**
      * @param bytesMax what one document may come to
+     * @param spill takes what memory has no room for
      */
-    public MsgpackAnswer(AnswerBuffer out, Epoch epoch, int bytesMax) {
+    public MsgpackAnswer(AnswerBuffer out, Epoch epoch, int bytesMax, Supplier<Spill> spill) {
         this.out = out;
-        this.pack = new MsgpackBytes(bytesMax);
+        this.pack = new MsgpackBytes(bytesMax, new DocumentBytes(spill));
         this.epoch = epoch;
     }
 

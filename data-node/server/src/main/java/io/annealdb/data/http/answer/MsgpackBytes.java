@@ -1,13 +1,12 @@
 package io.annealdb.data.http.answer;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /**
- * MessagePack into memory, since a list says its length before its elements: the length is filled
- * in when it is known. Bounded: beyond {@code bytesMax} it throws {@link UnwritableValueException}.
+ * MessagePack as a whole document, since a list says its length before its elements: the length is
+ * filled in when it is known. Bounded: beyond {@code bytesMax} it throws {@link
+ * UnwritableValueException}.
  */
 final class MsgpackBytes {
     private static final int TIME_EXTENSION = 5;
@@ -16,35 +15,34 @@ final class MsgpackBytes {
     private static final long NS_PER_S = 1_000_000_000;
 
     private final int bytesMax;
-    private byte[] bytes = new byte[4096];
-    private int size;
+    private final DocumentBytes bytes;
 
-    MsgpackBytes(int bytesMax) {
+    MsgpackBytes(int bytesMax, DocumentBytes bytes) {
         this.bytesMax = bytesMax;
+        this.bytes = bytes;
     }
 
     int size() {
-        return size;
+        return bytes.size();
     }
 
-    /** Forgets all behind a place. */
+    /** Forgets all from an offset on. */
     void cut(int size) {
-        this.size = size;
+        bytes.truncate(size);
     }
 
     void moveTo(AnswerBuffer out) {
-        out.put(bytes, 0, size);
-        size = 0;
+        bytes.moveTo((page, count) -> out.put(page, 0, count));
     }
 
     /** A map of at most 15 entries, the number to be filled in later. */
     int smallMap() {
         put(FIXED_MAP);
-        return size - 1;
+        return size() - 1;
     }
 
     void addEntry(int map) {
-        bytes[map]++;
+        bytes.set(map, bytes.get(map) + 1);
     }
 
     void map(int entries) {
@@ -66,11 +64,13 @@ final class MsgpackBytes {
     /** A list of whatever length, to be filled in by {@link #fillLength}. */
     int longArray() {
         put(0xdd, 0, 4);
-        return size - 4;
+        return size() - 4;
     }
 
     void fillLength(int array, int elements) {
-        ByteBuffer.wrap(bytes, array, 4).putInt(elements);
+        for (int at = 0; at < 4; at++) {
+            bytes.set(array + at, elements >>> 24 - 8 * at);
+        }
     }
 
     void string(String text) {
@@ -85,8 +85,7 @@ final class MsgpackBytes {
             put(0xdb, utf8.length, 4);
         }
         reserve(utf8.length);
-        System.arraycopy(utf8, 0, bytes, size, utf8.length);
-        size += utf8.length;
+        bytes.put(utf8);
     }
 
     void value(Object value) {
@@ -125,37 +124,34 @@ final class MsgpackBytes {
     void time(long ns) {
         put(0xc7, 12, 1);
         put(TIME_EXTENSION, Math.floorDiv(ns, NS_PER_S), 8);
-        reserve(4);
-        ByteBuffer.wrap(bytes, size, 4).putInt((int) Math.floorMod(ns, NS_PER_S));
-        size += 4;
+        putNumber(Math.floorMod(ns, NS_PER_S), 4);
     }
 
     private void put(int head) {
         reserve(1);
-        bytes[size++] = (byte) head;
+        bytes.put(head);
     }
 
     /** A head and the low bytes of a number, highest first. */
     private void put(int head, long number, int width) {
         put(head);
+        putNumber(number, width);
+    }
+
+    private void putNumber(long number, int width) {
         reserve(width);
         for (int shift = (width - 1) * 8; shift >= 0; shift -= 8) {
-            bytes[size++] = (byte) (number >>> shift);
+            bytes.put((int) (number >>> shift));
         }
     }
 
     private void reserve(int more) {
-        if (bytes.length - size >= more) {
-            return;
-        }
-        if (size + (long) more > bytesMax) {
+        if (size() + (long) more > bytesMax) {
             throw new UnwritableValueException(
                     "the answer is larger than "
                             + bytesMax
-                            + " bytes, which is what MessagePack may hold in memory here;"
+                            + " bytes, which is what one document of MessagePack may have;"
                             + " ask with chunked=true, or for JSON");
         }
-        int wanted = (int) Math.min(bytesMax, Math.max(bytes.length * 2L, size + (long) more));
-        bytes = Arrays.copyOf(bytes, wanted);
     }
 }

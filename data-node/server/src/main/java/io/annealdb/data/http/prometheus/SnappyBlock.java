@@ -1,12 +1,15 @@
 package io.annealdb.data.http.prometheus;
 
+import com.google.protobuf.CodedOutputStream;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
-import java.util.Arrays;
+import io.annealdb.data.http.answer.DocumentBytes;
+import java.io.IOException;
+import java.io.OutputStream;
 
 /** Snappy's block format: the length, then all bytes in one piece. */
-public final class SnappyBlock {
+final class SnappyBlock {
     private SnappyBlock() {}
 
     /**
@@ -31,10 +34,22 @@ public final class SnappyBlock {
         throw new MalformedMessageException("snappy: corrupt input");
     }
 
-    public static byte[] pack(byte[] message) {
+    /**
+     * Packs a page at a time. A block is a length and elements that refer to what precedes them, so
+     * the elements of several blocks make one.
+     */
+    static void pack(DocumentBytes message, OutputStream out) throws IOException {
         SnappyCompressor compressor = new SnappyCompressor();
-        byte[] out = new byte[compressor.maxCompressedLength(message.length)];
-        return Arrays.copyOf(
-                out, compressor.compress(message, 0, message.length, out, 0, out.length));
+        int largest = Math.min(message.size(), DocumentBytes.PAGE_BYTES);
+        byte[] packed = new byte[compressor.maxCompressedLength(largest)];
+        CodedOutputStream length = CodedOutputStream.newInstance(packed);
+        length.writeUInt32NoTag(message.size());
+        out.write(packed, 0, length.getTotalBytesWritten());
+        message.moveTo(
+                (page, count) -> {
+                    int end = compressor.compress(page, 0, count, packed, 0, packed.length);
+                    int elements = CodedOutputStream.computeUInt32SizeNoTag(count);
+                    out.write(packed, elements, end - elements);
+                });
     }
 }

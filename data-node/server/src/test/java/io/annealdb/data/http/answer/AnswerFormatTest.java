@@ -3,6 +3,7 @@ package io.annealdb.data.http.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.query.Spill;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -206,7 +207,8 @@ class AnswerFormatTest {
 
     @Test
     void msgpackCountsWhatItHolds() {
-        AnswerFormat pack = new MsgpackAnswer(buffer(1 << 16), Epoch.RFC3339, 1 << 16);
+        AnswerFormat pack =
+                new MsgpackAnswer(buffer(1 << 16), Epoch.RFC3339, 1 << 16, () -> Spill.NONE);
         pack.begin();
         pack.beginStatement(0);
         cpu(pack, -1.5, 300L, "x", null);
@@ -265,7 +267,8 @@ class AnswerFormatTest {
 
     @Test
     void msgpackIsBounded() {
-        AnswerFormat pack = new MsgpackAnswer(buffer(1 << 16), Epoch.SECONDS, 8192);
+        AnswerFormat pack =
+                new MsgpackAnswer(buffer(1 << 16), Epoch.SECONDS, 8192, () -> Spill.NONE);
         pack.begin();
         pack.beginStatement(0);
         assertThatThrownBy(

@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** One parse of one body: the tables that its lines share, and the slow way through a line. */
+/**
+ * One parse of one body, or of a piece of it: the tables that its lines share, and the slow way
+ * through a line.
+ */
 final class LineParser {
     /** Most bytes of a key with a field's name behind, as in InfluxDB. */
     private static final int KEY_BYTES_MAX = 65535;
@@ -41,7 +44,16 @@ final class LineParser {
     private long[] bits = new long[16];
     private int fieldCount;
 
-    LineParser(byte[] body, int length, Precision precision, long nowNanos, KnownSeries known) {
+    /**
+     * @param expectedBytes how many will be read, about
+     */
+    LineParser(
+            byte[] body,
+            int length,
+            int expectedBytes,
+            Precision precision,
+            long nowNanos,
+            KnownSeries known) {
         this.body = body;
         this.length = length;
         this.precision = precision;
@@ -50,16 +62,26 @@ final class LineParser {
         this.keys = new KeyScanner(body);
         this.known = known.keys(nowNanos);
         this.fieldSets = new FieldSets(body, nowNanos);
-        this.rows = new RowColumns(16 + length / 128, 16 + length / 24);
+        this.rows = new RowColumns(16 + expectedBytes / 128, 16 + expectedBytes / 24);
     }
 
-    ParsedLines parse() {
+    /**
+     * Reads the lines that begin between two offsets.
+     *
+     * @return where the next line begins
+     */
+    int read(int from, int to, int linesMax) {
         FastLine fast = new FastLine(this, body, length, precision);
-        int at = 0;
-        while (at < length) {
+        int at = from;
+        for (int lines = 0; at < to && lines < linesMax; lines++) {
             int next = fast.parse(at);
             at = next >= 0 ? next : parseSlowly(at);
         }
+        return at;
+    }
+
+    /** What was read. */
+    ParsedLines lines() {
         return new ParsedLines(rows.rows(series.keys(), fieldSets.shapes()), errors, refused);
     }
 

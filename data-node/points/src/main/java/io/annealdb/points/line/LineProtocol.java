@@ -1,8 +1,6 @@
 package io.annealdb.points.line;
 
-import io.annealdb.points.SavedText;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 
 /**
  * InfluxDB's line protocol: {@code measurement[,tag=value…] field=value[,field=value…]
@@ -27,18 +25,22 @@ public final class LineProtocol {
     /** As above, and faster where earlier bodies told the same series. */
     public static ParsedLines parse(
             byte[] body, int length, Precision precision, long nowNanos, KnownSeries known) {
-        if (SavedText.isUtf16(body, length)) {
-            byte[] utf8 = utf8(body, length);
-            return new LineParser(utf8, utf8.length, precision, nowNanos, known).parse();
-        }
-        return new LineParser(body, length, precision, nowNanos, known).parse();
+        return new LinePieces(body, length, precision, nowNanos, known, Long.MAX_VALUE).next();
     }
 
-    private static byte[] utf8(byte[] body, int length) {
-        try {
-            return SavedText.decode(body, length).getBytes(StandardCharsets.UTF_8);
-        } catch (CharacterCodingException e) {
-            return body; // its lines are refused
-        }
+    /**
+     * The same piece by piece, for a body that may be large: its rows can take fifteen times its
+     * size. Each is read when it is asked for; there is one at least.
+     *
+     * @param pieceBytes of heap, what the reading of one may take, about
+     */
+    public static Iterator<ParsedLines> parseInPieces(
+            byte[] body,
+            int length,
+            Precision precision,
+            long nowNanos,
+            KnownSeries known,
+            long pieceBytes) {
+        return new LinePieces(body, length, precision, nowNanos, known, pieceBytes);
     }
 }

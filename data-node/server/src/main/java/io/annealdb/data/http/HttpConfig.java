@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
  * What the HTTP API may use.
  *
  * @param bodyBytesMax of one request, packed and unpacked; larger is a 413
- * @param bodyBytesAtOnceMax of all request bodies in memory together; beyond it a write is a 503
+ * @param bodyBytesAtOnceMax of all request bodies in memory together; beyond it a write is a 503.
+ *     As much again is for their rows
  * @param parsesAtOnceMax bodies of line protocol that are parsed at the same time
  * @param heldBytesMax of an answer before its headers go out; see {@code AnswerBuffer}
  * @param documentBytesMax of an answer that cannot be streamed: MessagePack, a remote read

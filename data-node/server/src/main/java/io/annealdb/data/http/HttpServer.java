@@ -16,7 +16,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +52,9 @@ public final class HttpServer implements AutoCloseable {
 
     /** When there are as many connections as there may be, those that do nothing make room. */
     private static final long FULL_IDLE_MS = 10_000;
+
+    /** The batches that agents send are one piece, however many cores share the heap. */
+    private static final long PIECE_BYTES_MIN = 8 << 20;
 
     /** Bodies are megabytes: read in Jetty's 8 KB each of them would take hundreds of reads. */
     private static final int READ_BYTES = 64 * 1024;
@@ -202,17 +204,22 @@ public final class HttpServer implements AutoCloseable {
             Executor threads) {
         String version = ServerVersion.influx();
         BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
-        Semaphore parses = new Semaphore(config.parsesAtOnceMax());
+        RowsBudget parsed = new RowsBudget(config.parsesAtOnceMax(), config.bodyBytesAtOnceMax());
+        long pieceBytes =
+                Math.max(PIECE_BYTES_MIN, config.bodyBytesAtOnceMax() / config.parsesAtOnceMax());
         KnownSeries series = new KnownSeries(KNOWN_SERIES_BYTES_MAX);
         WriteEndpoint.Format lines =
                 (body, length, precision, now) ->
-                        LineProtocol.parse(body, length, precision, now, series);
+                        LineProtocol.parseInPieces(
+                                body, length, precision, now, series, pieceBytes);
         RowsBody columns = new RowsBody(config.bodyBytesMax(), series);
         WriteEndpoint.Format rows =
-                (body, length, precision, now) -> columns.points(body, length, now);
+                (body, length, precision, now) ->
+                        WriteEndpoint.Format.whole(() -> columns.points(body, length, now));
         PrometheusBody prometheus = new PrometheusBody(config.bodyBytesMax());
         WriteEndpoint.Format samples =
-                (body, length, precision, now) -> prometheus.points(body, length);
+                (body, length, precision, now) ->
+                        WriteEndpoint.Format.whole(() -> prometheus.points(body, length));
         WriteLine line = new WriteLine(config.limits());
         UnaryOperator<Endpoint> forUsers = each -> new AuthenticatedEndpoint(accounts, each);
         UnaryOperator<Endpoint> forPings =
@@ -233,7 +240,7 @@ public final class HttpServer implements AutoCloseable {
                                             clock,
                                             config.bodyBytesMax(),
                                             bodies,
-                                            parses,
+                                            parsed,
                                             metrics);
                             return forUsers.apply(line.before(endpoint));
                         };

@@ -3,6 +3,7 @@ package io.annealdb.data.http;
 import com.codahale.metrics.Meter;
 import com.codahale.metrics.MetricRegistry;
 import com.codahale.metrics.Timer;
+import com.google.common.collect.Iterators;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.monitor.SummedTimer;
 import io.annealdb.data.write.Consistency;
@@ -15,9 +16,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * {@code /write}, {@code /api/v2/write} and {@code /api/v1/prom/write}: bodies to points, outcomes
@@ -43,9 +45,17 @@ final class WriteEndpoint implements Endpoint {
         /**
          * @param precision of the times in the body
          * @param now ns, of points without a time
-         * @throws Refusal if nothing in it can be read
+         * @return one piece at least, each read when it is asked for; that throws a {@link Refusal}
+         *     if nothing in it can be read
          */
-        ParsedLines parse(byte[] body, int length, Precision precision, long now);
+        Iterator<ParsedLines> parse(byte[] body, int length, Precision precision, long now);
+
+        /** For a format that is read in one piece; the body is let go of with that. */
+        static Iterator<ParsedLines> whole(Supplier<ParsedLines> parser) {
+            return Iterators.transform(
+                    Iterators.consumingIterator(new ArrayList<>(List.of(parser)).iterator()),
+                    Supplier::get);
+        }
     }
 
     private final Function<Parameters, Target> target;
@@ -55,7 +65,7 @@ final class WriteEndpoint implements Endpoint {
     private final InstantSource clock;
     private final int bodyBytesMax;
     private final BodyBudget bodies;
-    private final Semaphore parses;
+    private final RowsBudget parsed;
     private final Meter bytesRead;
     private final Meter linesRefused;
     private final Timer writes;
@@ -68,7 +78,7 @@ final class WriteEndpoint implements Endpoint {
             InstantSource clock,
             int bodyBytesMax,
             BodyBudget bodies,
-            Semaphore parses,
+            RowsBudget parsed,
             MetricRegistry metrics) {
         this.target = target;
         this.format = format;
@@ -77,7 +87,7 @@ final class WriteEndpoint implements Endpoint {
         this.clock = clock;
         this.bodyBytesMax = bodyBytesMax;
         this.bodies = bodies;
-        this.parses = parses;
+        this.parsed = parsed;
         this.bytesRead = metrics.meter("http.write.bytes");
         this.linesRefused = metrics.meter("http.write.lines.refused");
         this.writes = SummedTimer.in(metrics, "http.write");
@@ -131,15 +141,7 @@ final class WriteEndpoint implements Endpoint {
             Target to = target.apply(exchange.query());
             requireDatabase(cluster, to.database);
             exchange.access().checkWrite(to.database);
-            ParsedLines lines = parse(exchange, to.precision);
-            linesRefused.mark(lines.errors().size());
-            if (!lines.rows().isEmpty()) {
-                store(lines, to, consistency(exchange.query().get("consistency")));
-            } else if (!lines.refused().isEmpty()) {
-                refusePartial(new WriteOutcome.Written(List.of(), 0), lines);
-            } else if (!lines.errors().isEmpty()) {
-                throw new Refusal(400, String.join("\n", lines.errors()));
-            }
+            write(exchange, to).refuseIfAny();
             exchange.reply(204, "application/json");
         }
     }
@@ -160,18 +162,33 @@ final class WriteEndpoint implements Endpoint {
         }
     }
 
-    private ParsedLines parse(Exchange exchange, Precision precision) throws IOException {
-        try (RequestBody body = RequestBody.read(exchange, bodyBytesMax, bodies)) {
+    private UnstoredLines write(Exchange exchange, Target to) throws IOException {
+        UnstoredLines unstored = new UnstoredLines();
+        RequestBody body = RequestBody.read(exchange, bodyBytesMax, bodies);
+        try {
             bytesRead.mark(body.length());
             Instant now = clock.instant();
             long nowNanos = now.getEpochSecond() * NS_PER_S + now.getNano();
-            parses.acquireUninterruptibly();
-            try {
-                return format.parse(body.bytes(), body.length(), precision, nowNanos);
-            } finally {
-                parses.release();
+            Iterator<ParsedLines> pieces =
+                    format.parse(body.bytes(), body.length(), to.precision, nowNanos);
+            while (pieces.hasNext()) {
+                try (RowsBudget.Held piece = parsed.parse(body.length(), pieces::next)) {
+                    if (!pieces.hasNext()) {
+                        body.close(); // its room is for others while the owners are waited for
+                    }
+                    ParsedLines lines = piece.lines();
+                    linesRefused.mark(lines.errors().size());
+                    unstored.add(lines);
+                    if (!lines.rows().isEmpty()) {
+                        Consistency level = consistency(exchange.query().get("consistency"));
+                        store(lines, to, level, unstored);
+                    }
+                }
             }
+        } finally {
+            body.close();
         }
+        return unstored;
     }
 
     private static Consistency consistency(String name) {
@@ -182,10 +199,10 @@ final class WriteEndpoint implements Endpoint {
         }
     }
 
-    private void store(ParsedLines lines, Target to, Consistency level) {
+    private void store(ParsedLines lines, Target to, Consistency level, UnstoredLines unstored) {
         WriteOutcome outcome = points.write(to.database, to.retentionPolicy, lines.rows(), level);
         if (outcome instanceof WriteOutcome.Written written) {
-            refusePartial(written, lines);
+            unstored.add(written);
         } else if (outcome instanceof WriteOutcome.DatabaseNotFound missing) {
             throw new Refusal(404, missing.message());
         } else if (outcome instanceof WriteOutcome.PolicyNotFound missing) {
@@ -194,25 +211,6 @@ final class WriteEndpoint implements Endpoint {
             throw new Refusal(503, few.message());
         } else if (outcome instanceof WriteOutcome.Unavailable unavailable) {
             throw new Refusal(503, unavailable.message());
-        }
-    }
-
-    /** Names what was not stored, if anything; the rest was. */
-    private static void refusePartial(WriteOutcome.Written written, ParsedLines lines) {
-        List<String> reasons = new ArrayList<>();
-        if (lines.refused().isEmpty()) {
-            written.whyDropped().ifPresent(reasons::add);
-        } else {
-            reasons.add(lines.refused().get(0));
-        }
-        reasons.addAll(lines.errors());
-        if (!reasons.isEmpty()) {
-            throw new Refusal(
-                    400,
-                    "partial write: "
-                            + String.join("\n", reasons)
-                            + " dropped="
-                            + (written.dropped() + lines.refused().size()));
         }
     }
 }

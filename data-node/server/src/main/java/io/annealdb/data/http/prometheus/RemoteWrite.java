@@ -1,6 +1,8 @@
 package io.annealdb.data.http.prometheus;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.WireFormat;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
@@ -10,6 +12,7 @@ import io.annealdb.proto.prometheus.Label;
 import io.annealdb.proto.prometheus.Sample;
 import io.annealdb.proto.prometheus.Series;
 import io.annealdb.proto.prometheus.WriteRequest;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,35 +69,48 @@ public final class RemoteWrite {
      * @throws UnsupportedMessageException if it is one of version 2
      */
     public static Samples samples(byte[] packed, int length, int bytesMax) {
-        Rows.Builder rows = Rows.builder();
-        int shape = rows.shape(SHAPE);
-        int stamp = rows.stamp(Stamp.NONE);
-        int histograms = 0;
-        WriteRequest message = message(packed, length, bytesMax);
-        if (message.getUnknownFields().hasField(SERIES_OF_VERSION_2)) {
-            throw new UnsupportedMessageException(VERSION_2);
+        CodedInputStream message =
+                CodedInputStream.newInstance(SnappyBlock.unpack(packed, length, bytesMax));
+        try {
+            return samples(message);
+        } catch (IOException e) {
+            throw new MalformedMessageException(
+                    "no write request of Prometheus: " + e.getMessage());
         }
-        for (Series series : message.getSeriesList()) {
-            if (series.getUnknownFields().hasField(HISTOGRAMS)) {
-                histograms++;
+    }
+
+    /** Series by series: the objects of a whole message take twenty times its size. */
+    private static Samples samples(CodedInputStream message) throws IOException {
+        Rows.Builder rows = Rows.builder();
+        int histograms = 0;
+        for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
+            int field = WireFormat.getTagFieldNumber(tag);
+            if (field == SERIES_OF_VERSION_2) {
+                throw new UnsupportedMessageException(VERSION_2);
             }
-            int key = rows.series(key(series));
-            for (Sample sample : series.getSamplesList()) {
-                if (Double.isFinite(sample.getValue())) {
-                    rows.row(key, sample.getTimeMs() * NS_PER_MS, shape, stamp)
-                            .value(Double.doubleToRawLongBits(sample.getValue()));
-                }
+            if (field == WriteRequest.SERIES_FIELD_NUMBER
+                    && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                Series series =
+                        message.readMessage(
+                                Series.parser(), ExtensionRegistryLite.getEmptyRegistry());
+                histograms += series.getUnknownFields().hasField(HISTOGRAMS) ? 1 : 0;
+                add(series, rows);
+            } else if (!message.skipField(tag)) {
+                throw new IOException("a group ends that has not begun");
             }
         }
         return new Samples(rows.build(), histograms);
     }
 
-    private static WriteRequest message(byte[] packed, int length, int bytesMax) {
-        try {
-            return WriteRequest.parseFrom(SnappyBlock.unpack(packed, length, bytesMax));
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedMessageException(
-                    "no write request of Prometheus: " + e.getMessage());
+    private static void add(Series series, Rows.Builder rows) {
+        int shape = rows.shape(SHAPE);
+        int stamp = rows.stamp(Stamp.NONE);
+        int key = rows.series(key(series));
+        for (Sample sample : series.getSamplesList()) {
+            if (Double.isFinite(sample.getValue())) {
+                rows.row(key, sample.getTimeMs() * NS_PER_MS, shape, stamp)
+                        .value(Double.doubleToRawLongBits(sample.getValue()));
+            }
         }
     }
 

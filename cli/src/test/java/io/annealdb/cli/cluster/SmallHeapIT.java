@@ -195,6 +195,21 @@ class SmallHeapIT {
         return lines(0, HOSTS, host -> "cpu,host=h" + host + " " + fields + " " + time);
     }
 
+    /** Parsed at once, the rows of the first, or the errors of the second, exceed the heap. */
+    @Test
+    void largeBodiesOfShortLinesDoNotFillTheHeap(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "128m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.mustWrite(1, "d", "one", lines(0, 600_000, id -> "m,i=" + id + " v=1 1"));
+            assertThat(
+                            cluster.tryWrite(1, "d", "one", "x\n".repeat(2_000_000))
+                                    .orElseThrow()
+                                    .body())
+                    .endsWith(" more lines\"}\n");
+            assertThat(cluster.query(1, "d", "SELECT count(v) FROM m").body()).contains(",600000]");
+        }
+    }
+
     /** Labels as cAdvisor's. */
     @Test
     void longKeysDoNotFillTheHeap(@TempDir Path dir) throws IOException {

@@ -14,6 +14,7 @@ import io.annealdb.data.repair.Adoption;
 import io.annealdb.data.write.ClusterDeleteWriter;
 import io.annealdb.data.write.ClusterPointsWriter;
 import io.annealdb.data.write.OwnerLink;
+import io.annealdb.data.write.PendingCalls;
 import io.annealdb.data.write.UnassignedPoints;
 import io.annealdb.data.write.UnderWay;
 import io.annealdb.data.write.WriteCounters;
@@ -31,6 +32,8 @@ import java.io.IOException;
  * </pre>
  */
 final class WriteParts implements Closeable {
+    private static final long PENDING_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+
     final DebtLedger debts;
     final HintQueues queues;
     final UnderWay underWay;
@@ -92,7 +95,7 @@ final class WriteParts implements Closeable {
                         health,
                         around.disk()::hangs,
                         watch::look,
-                        config.cluster().writesPendingMax(),
+                        new PendingCalls(config.cluster().writesPendingMax(), PENDING_BYTES_MAX),
                         around.scheduler()::beside);
         hints =
                 new HintSender(

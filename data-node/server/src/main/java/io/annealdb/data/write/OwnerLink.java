@@ -15,12 +15,9 @@ import io.annealdb.points.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,13 +35,11 @@ public final class OwnerLink {
     private final PeerHealth health;
     private final BooleanSupplier ownDiskHangs;
     private final Function<NodeId, CompletableFuture<Void>> look;
-    private final int pendingMax;
-    private final Map<NodeId, AtomicInteger> pending = new ConcurrentHashMap<>();
+    private final PendingCalls pending;
     private final OwnWrites ownWrites;
 
     /**
      * @param look ends when it is known anew whether a peer that counted as away is back
-     * @param pendingMax calls that may wait for one peer
      * @param threads run what may take as long as a disk
      */
     public OwnerLink(
@@ -54,7 +49,7 @@ public final class OwnerLink {
             PeerHealth health,
             BooleanSupplier ownDiskHangs,
             Function<NodeId, CompletableFuture<Void>> look,
-            int pendingMax,
+            PendingCalls pending,
             Executor threads) {
         this.self = self;
         this.own = own;
@@ -62,7 +57,7 @@ public final class OwnerLink {
         this.health = health;
         this.ownDiskHangs = ownDiskHangs;
         this.look = look;
-        this.pendingMax = pendingMax;
+        this.pending = pending;
         this.ownWrites = new OwnWrites(own, threads);
     }
 
@@ -73,7 +68,7 @@ public final class OwnerLink {
     /** Fails with a {@link PeerException}. May wait for this node's own disk. */
     CompletableFuture<ReplicaReply> send(NodeId owner, ShardWrite write) {
         if (!isSelf(owner)) {
-            return remote(owner, () -> peers.peer(owner).write(write));
+            return remote(owner, write.rows().heapBytes(), () -> peers.peer(owner).write(write));
         }
         return write.fresh()
                 ? ownWrites.store(write).exceptionallyCompose(this::ownFailure)
@@ -138,6 +133,7 @@ public final class OwnerLink {
         CompletableFuture<ReplicaReply> last =
                 remote(
                         owner,
+                        0,
                         () -> {
                             replies.addAll(peers.peer(owner).delete(targets));
                             return replies.get(replies.size() - 1);
@@ -165,14 +161,13 @@ public final class OwnerLink {
     }
 
     private CompletableFuture<ReplicaReply> remote(
-            NodeId owner, Supplier<CompletableFuture<ReplicaReply>> call) {
+            NodeId owner, long heapBytes, Supplier<CompletableFuture<ReplicaReply>> call) {
         if (!health.live(owner)) {
             return failed(owner, Kind.NOT_SENT, "is away");
         }
-        AtomicInteger waiting = pending.computeIfAbsent(owner, node -> new AtomicInteger());
-        if (waiting.incrementAndGet() > pendingMax) {
-            waiting.decrementAndGet();
-            return failed(owner, Kind.NOT_SENT, pendingMax + " writes wait for it already");
+        Optional<String> noRoom = pending.begin(owner, heapBytes);
+        if (noRoom.isPresent()) {
+            return failed(owner, Kind.NOT_SENT, noRoom.get());
         }
         CompletableFuture<ReplicaReply> called;
         try {
@@ -182,7 +177,7 @@ public final class OwnerLink {
         }
         return called.whenComplete(
                 (reply, failure) -> {
-                    waiting.decrementAndGet();
+                    pending.end(owner, heapBytes);
                     if (failure == null) {
                         health.answered(owner);
                     } else if (PeerException.causeOf(failure)

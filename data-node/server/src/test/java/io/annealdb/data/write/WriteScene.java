@@ -240,7 +240,7 @@ final class WriteScene {
                         health,
                         () -> diskHangs,
                         this::look,
-                        100,
+                        new PendingCalls(100, Long.MAX_VALUE),
                         ownDisk::add);
         return new WriteMeans(
                 cluster,

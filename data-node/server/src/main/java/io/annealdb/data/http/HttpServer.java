@@ -53,9 +53,6 @@ public final class HttpServer implements AutoCloseable {
     /** When there are as many connections as there may be, those that do nothing make room. */
     private static final long FULL_IDLE_MS = 10_000;
 
-    /** The batches that agents send are one piece, however many cores share the heap. */
-    private static final long PIECE_BYTES_MIN = 8 << 20;
-
     /** Bodies are megabytes: read in Jetty's 8 KB each of them would take hundreds of reads. */
     private static final int READ_BYTES = 64 * 1024;
 
@@ -205,13 +202,11 @@ public final class HttpServer implements AutoCloseable {
         String version = ServerVersion.influx();
         BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
         RowsBudget parsed = new RowsBudget(config.parsesAtOnceMax(), config.bodyBytesAtOnceMax());
-        long pieceBytes =
-                Math.max(PIECE_BYTES_MIN, config.bodyBytesAtOnceMax() / config.parsesAtOnceMax());
         KnownSeries series = new KnownSeries(KNOWN_SERIES_BYTES_MAX);
         WriteEndpoint.Format lines =
                 (body, length, precision, now) ->
                         LineProtocol.parseInPieces(
-                                body, length, precision, now, series, pieceBytes);
+                                body, length, precision, now, series, parsed.pieceBytes());
         RowsBody columns = new RowsBody(config.bodyBytesMax(), series);
         WriteEndpoint.Format rows =
                 (body, length, precision, now) ->

@@ -16,7 +16,11 @@ final class RowsBudget {
     /** On their way to the owners rows are split, stamped and encoded. */
     private static final int COPIES = 2;
 
+    /** The batches that agents send are one piece, however many cores share the heap. */
+    private static final long PIECE_BYTES = 24 << 20;
+
     private final long bytesMax;
+    private final long pieceBytes;
     private final Semaphore parses;
 
     /** Of those that wait for room, so many pass when there is some. */
@@ -49,7 +53,13 @@ final class RowsBudget {
     RowsBudget(int parsesMax, long bytesMax) {
         this.bytesMax = bytesMax;
         this.parses = new Semaphore(parsesMax);
-        this.largeParses = new Semaphore(parsesMax, true);
+        this.pieceBytes = Math.max(bytesMax / parsesMax, Math.min(PIECE_BYTES, bytesMax / 2));
+        this.largeParses = new Semaphore((int) Math.min(parsesMax, bytesMax / pieceBytes), true);
+    }
+
+    /** Heap that one parse may take, so that all at once take no more than the bound. */
+    long pieceBytes() {
+        return pieceBytes;
     }
 
     /** Waits until there is room, and parses. */

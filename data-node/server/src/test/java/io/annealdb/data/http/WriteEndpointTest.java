@@ -76,6 +76,18 @@ class WriteEndpointTest {
         assertThat(written.rows().time(0)).isEqualTo(5);
     }
 
+    @Test
+    void aLargeBodyIsStoredInPiecesAndAnsweredAsOne() {
+        assertRefused(
+                api.post("/write?db=db", "a\n" + "m v=1\n".repeat(2_000) + "b"),
+                400,
+                "partial write: unable to parse 'a': missing fields\n"
+                        + "unable to parse 'b': missing fields dropped=0");
+        assertThat(api.written).hasSizeGreaterThan(1);
+        assertThat(api.written.stream().mapToInt(piece -> piece.rows().size()).sum())
+                .isEqualTo(2_000);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "\n\n", "# a comment\n  \n"})
     void nothingToWriteIsFine(String body) {

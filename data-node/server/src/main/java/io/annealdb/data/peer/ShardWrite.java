@@ -18,6 +18,7 @@ public final class ShardWrite {
     private final boolean fresh;
     private final long ownerEpoch;
     private volatile byte[] encoded;
+    private volatile long heapBytes; // 0 until it is asked for
 
     /**
      * @param fresh whether types and shadowing are to be checked; else the rows were acknowledged
@@ -57,6 +58,16 @@ public final class ShardWrite {
         if (known == null) {
             known = RowsCodec.decode(encoded, 0, encoded.length);
             rows = known;
+        }
+        return known;
+    }
+
+    /** As {@link Rows#heapBytes}, which goes through all series: once for all owners. */
+    public long heapBytes() {
+        long known = heapBytes;
+        if (known == 0) {
+            known = rows().heapBytes();
+            heapBytes = known;
         }
         return known;
     }

@@ -33,7 +33,7 @@ final class OwnWrites {
             long heapBytes,
             CompletableFuture<CompletableFuture<ReplicaReply>> answer) {
         static Waiting of(ShardWrite write) {
-            return new Waiting(write, write.rows().heapBytes(), new CompletableFuture<>());
+            return new Waiting(write, write.heapBytes(), new CompletableFuture<>());
         }
 
         CompletableFuture<ReplicaReply> reply() {

@@ -68,7 +68,7 @@ public final class OwnerLink {
     /** Fails with a {@link PeerException}. May wait for this node's own disk. */
     CompletableFuture<ReplicaReply> send(NodeId owner, ShardWrite write) {
         if (!isSelf(owner)) {
-            return remote(owner, write.rows().heapBytes(), () -> peers.peer(owner).write(write));
+            return remote(owner, write.heapBytes(), () -> peers.peer(owner).write(write));
         }
         return write.fresh()
                 ? ownWrites.store(write).exceptionallyCompose(this::ownFailure)

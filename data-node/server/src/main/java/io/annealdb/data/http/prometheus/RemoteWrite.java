@@ -82,6 +82,8 @@ public final class RemoteWrite {
     /** Series by series: the objects of a whole message take twenty times its size. */
     private static Samples samples(CodedInputStream message) throws IOException {
         Rows.Builder rows = Rows.builder();
+        int shape = rows.shape(SHAPE);
+        int stamp = rows.stamp(Stamp.NONE);
         int histograms = 0;
         for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
             int field = WireFormat.getTagFieldNumber(tag);
@@ -94,7 +96,7 @@ public final class RemoteWrite {
                         message.readMessage(
                                 Series.parser(), ExtensionRegistryLite.getEmptyRegistry());
                 histograms += series.getUnknownFields().hasField(HISTOGRAMS) ? 1 : 0;
-                add(series, rows);
+                add(series, rows, shape, stamp);
             } else if (!message.skipField(tag)) {
                 throw new IOException("a group ends that has not begun");
             }
@@ -102,9 +104,7 @@ public final class RemoteWrite {
         return new Samples(rows.build(), histograms);
     }
 
-    private static void add(Series series, Rows.Builder rows) {
-        int shape = rows.shape(SHAPE);
-        int stamp = rows.stamp(Stamp.NONE);
+    private static void add(Series series, Rows.Builder rows, int shape, int stamp) {
         int key = rows.series(key(series));
         for (Sample sample : series.getSamplesList()) {
             if (Double.isFinite(sample.getValue())) {

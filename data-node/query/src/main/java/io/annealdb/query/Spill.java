@@ -71,7 +71,7 @@ public final class Spill implements Closeable {
             int some = Math.min(count - from, BUFFER_BYTES / Long.BYTES);
             buffer.clear();
             buffer.asLongBuffer().put(numbers, from, some);
-            write(some * Long.BYTES);
+            write(size, some * Long.BYTES);
         }
         return at;
     }
@@ -79,23 +79,21 @@ public final class Spill implements Closeable {
     /** The same of bytes. */
     public synchronized long append(byte[] bytes, int count) {
         long at = begin(count);
-        for (int from = 0; from < count; from += BUFFER_BYTES) {
-            int some = Math.min(count - from, BUFFER_BYTES);
-            buffer.clear().put(bytes, from, some);
-            write(some);
-        }
+        write(at, bytes, count);
         return at;
     }
 
     /** Replaces bytes that {@link #append} has written. */
     public synchronized void overwrite(long at, byte[] bytes) {
         checkOpen();
-        try {
-            for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
-                file.write(left, at + left.position());
-            }
-        } catch (IOException e) {
-            throw failed("written to", e);
+        write(at, bytes, bytes.length);
+    }
+
+    private void write(long at, byte[] bytes, int count) {
+        for (int from = 0; from < count; from += BUFFER_BYTES) {
+            int some = Math.min(count - from, BUFFER_BYTES);
+            buffer.clear().put(bytes, from, some);
+            write(at + from, some);
         }
     }
 
@@ -123,12 +121,13 @@ public final class Spill implements Closeable {
         }
     }
 
-    private void write(int bytes) {
+    private void write(long at, int bytes) {
         buffer.position(0).limit(bytes);
         try {
             while (buffer.hasRemaining()) {
-                size += file.write(buffer, size);
+                file.write(buffer, at + buffer.position());
             }
+            size = Math.max(size, at + bytes);
         } catch (IOException e) {
             throw failed("written to", e);
         }

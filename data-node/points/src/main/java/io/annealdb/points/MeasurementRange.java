@@ -4,8 +4,9 @@ package io.annealdb.points;
  * The first measurements after one, of a database that may have more than a heap holds. With their
  * tags or fields they end sooner: with the one that brings them to {@link #keysMax}.
  *
- * <p>Each node stops by this rule, so the union of their answers is complete as far as the rule
- * takes it, and none has to say whether it has more. That makes the rule a part of the protocol.
+ * <p>No node stops sooner than by this rule, so the union of their answers is complete as far as
+ * the rule takes it, and none has to say whether it has more. That makes the rule a part of the
+ * protocol.
  *
  * @param after null to begin with the first
  * @param max how many, at most

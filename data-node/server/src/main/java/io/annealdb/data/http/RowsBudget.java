@@ -57,7 +57,7 @@ final class RowsBudget {
         this.largeParses = new Semaphore((int) Math.min(parsesMax, bytesMax / pieceBytes), true);
     }
 
-    /** Heap that one parse may take, so that all at once take no more than the bound. */
+    /** Heap for one piece of line protocol, so that all at once take no more than the bound. */
     long pieceBytes() {
         return pieceBytes;
     }

@@ -247,7 +247,7 @@ public final class HttpServer implements AutoCloseable {
                 .read(
                         "/health",
                         forPings.apply(new HealthEndpoint(version, health, cluster::metaTrouble)))
-                .read("/metrics", forPings.apply(new MetricsEndpoint(metrics)))
+                .read("/metrics", forPings.apply(new MetricsEndpoint(metrics, threads)))
                 .read("/debug/vars", forDebug.apply(new VarsEndpoint(statistics)))
                 .add("/write", POST, write.apply(WriteEndpoint::version1, lines))
                 .add("/write/rows", POST, write.apply(WriteEndpoint::version1, rows))

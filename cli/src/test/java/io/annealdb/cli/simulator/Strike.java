@@ -26,6 +26,7 @@ interface Strike {
                     new PowerCutInACall(),
                     new CleanStop(),
                     new DiskFull(),
+                    new DiskFull(),
                     new OldBackup(),
                     new FlippedBit(),
                     new FlippedBit(),

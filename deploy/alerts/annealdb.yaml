@@ -35,6 +35,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is read-only: its disk is nearly full"
           description: "anneal status says how much is free, and how much it needs; df -h and du -sh of its data folder what takes the room. It goes on by itself once there is some. Writes to it are refused, those through other nodes are hinted."
+      - alert: AnnealDiskTrouble
+        expr: disk_stalled_seconds > 0 or max_over_time(disk_failing[1m]) > 0
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: "The disk of {{ $labels.instance }} does not answer, or fails"
+          description: "anneal status names the file and the error; journalctl -k on that machine has what the kernel says. Other owners store and read meanwhile. The node goes on by itself once the disk works; if it is lost: anneal node replace."
       - alert: AnnealWritesFail
         expr: rate(write_error_total[5m]) / rate(write_req_total[5m]) > 0.01
         for: 5m

@@ -53,7 +53,7 @@ final class ClusterQuery {
                 parts::trouble,
                 parts.peers(),
                 parts.health(),
-                () -> false,
+                parts.ownerChoice(),
                 parts.deletes(),
                 parts.points(),
                 QuerySettings.UNBOUNDED,

@@ -8,6 +8,7 @@ import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -117,6 +118,13 @@ public interface Shard {
 
     /** A consistent state to read; close it. Writes that come later are not in it. */
     ShardView view() throws IOException;
+
+    /**
+     * Waits until {@link #view} would not have to: it waits for whoever appends to the shard's log.
+     *
+     * @return false if that takes longer than the timeout
+     */
+    boolean awaitReadable(Duration timeout);
 
     /**
      * Sums over what a view shows now. For a shard that did not change since the last call: no

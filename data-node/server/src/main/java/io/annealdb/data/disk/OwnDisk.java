@@ -1,5 +1,6 @@
 package io.annealdb.data.disk;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -9,7 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Whether this node's disk answers. It does not while rows are being stored here and for a while
- * none have been, or while a single call, whatever it is, does not return. Any thread may use it.
+ * none have been, or while a single call, whatever it is, does not return. It fails from a write or
+ * fsync that ends in an error until an fsync succeeds. Any thread may use it.
  */
 public final class OwnDisk {
     private static final long ROWS_MILLIS_MAX = Duration.ofSeconds(1).toMillis();
@@ -17,7 +19,13 @@ public final class OwnDisk {
     /** A disk that is merely busy takes less for one call. */
     private static final long CALL_MILLIS_MAX = Duration.ofSeconds(5).toMillis();
 
+    /** A failure says nothing of a disk that has not been written to for so long. */
+    private static final long FAILURE_MILLIS_MAX = Duration.ofMinutes(1).toMillis();
+
+    private record Failure(String message, long atMillis) {}
+
     private final InstantSource steady;
+    private volatile Optional<Failure> failure = Optional.empty();
     private final AtomicInteger storing = new AtomicInteger();
     private volatile long storedAt;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
@@ -70,6 +78,18 @@ public final class OwnDisk {
         return call;
     }
 
+    /** A write or an fsync has ended in an error. */
+    void failed(IOException cause) {
+        failure = Optional.of(new Failure(cause.getMessage(), steady.millis()));
+    }
+
+    /** An fsync has succeeded. */
+    void synced() {
+        if (failure.isPresent()) {
+            failure = Optional.empty();
+        }
+    }
+
     /** Rows are handed to the engine now; {@link #stored} must follow. */
     public void storing() {
         if (storing.get() == 0) {
@@ -86,6 +106,30 @@ public final class OwnDisk {
     /** Whether peers should do what they can in this node's place. */
     public boolean hangs() {
         return rowsWait() > ROWS_MILLIS_MAX || longest().isPresent();
+    }
+
+    /**
+     * Whether a single call has not returned for seconds. Unlike {@link #hangs}, it is not true of
+     * a node whose writers merely wait for a flush.
+     */
+    public boolean isStalled() {
+        return longest().isPresent();
+    }
+
+    /** Whether it is stalled, and no rows have been stored for as long although some wait. */
+    public boolean stallsRows() {
+        return rowsWait() > CALL_MILLIS_MAX && isStalled();
+    }
+
+    /** How long the call that stalls it has been under way; zero if it is not stalled. */
+    public Duration stalledFor() {
+        return Duration.ofMillis(longest().map(call -> steady.millis() - call.since).orElse(0L));
+    }
+
+    /** The error that it has given, if it fails. */
+    public Optional<String> failure() {
+        return failure.filter(last -> steady.millis() - last.atMillis < FAILURE_MILLIS_MAX)
+                .map(Failure::message);
     }
 
     private long rowsWait() {
@@ -105,12 +149,12 @@ public final class OwnDisk {
         return Optional.ofNullable(found);
     }
 
-    /** For operators; empty if it answers. */
+    /** For operators; empty if it answers, and without errors. */
     public String trouble() {
         Optional<Call> longest = longest();
         long silent = Math.max(rowsWait(), longest.map(c -> steady.millis() - c.since).orElse(0L));
         return silent <= ROWS_MILLIS_MAX
-                ? ""
+                ? failure().map(why -> "its disk fails: " + why + " Next: dmesg | tail").orElse("")
                 : "its disk has not answered for "
                         + silent / 1_000
                         + " s"

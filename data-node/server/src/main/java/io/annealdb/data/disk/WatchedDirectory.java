@@ -1,9 +1,11 @@
 package io.annealdb.data.disk;
 
+import com.google.common.base.Throwables;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -114,6 +116,8 @@ public final class WatchedDirectory implements Directory {
         public void write(ByteBuffer bytes) throws IOException {
             try (OwnDisk.Call call = disk.call("write", path)) {
                 file.write(bytes);
+            } catch (IOException e) {
+                throw reported(e);
             }
         }
 
@@ -121,7 +125,18 @@ public final class WatchedDirectory implements Directory {
         public void force() throws IOException {
             try (OwnDisk.Call call = disk.call("fsync", path)) {
                 file.force();
+            } catch (IOException e) {
+                throw reported(e);
             }
+            disk.synced();
+        }
+
+        /** A file that was closed meanwhile, or by an interrupt, is no fault of the disk. */
+        private IOException reported(IOException failure) {
+            if (!(Throwables.getRootCause(failure) instanceof ClosedChannelException)) {
+                disk.failed(failure);
+            }
+            return failure;
         }
 
         @Override

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   engine, hints, image ─▶ {@link WatchedDirectory} ─▶ disk
- *                                   └─ each call ─▶ {@link OwnDisk} ─▶ writes, reads, status
+ *                                   └─ each call ─▶ {@link OwnDisk} ─▶ writes, reads, status, {@link DiskMonitor}
  * </pre>
  */
 package io.annealdb.data.disk;

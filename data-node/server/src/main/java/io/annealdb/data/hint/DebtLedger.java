@@ -1,5 +1,7 @@
 package io.annealdb.data.hint;
 
+import io.annealdb.data.peer.OwedCopy;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
@@ -170,9 +172,14 @@ public final class DebtLedger implements Closeable {
     }
 
     /** Forgets the debts of shards that are gone for good. */
-    public synchronized void forget(Predicate<ShardId> dropped) throws IOException {
-        if (debts.values().removeIf(debt -> dropped.test(debt.shard()))) {
-            rewrite();
+    public void forget(Predicate<ShardId> dropped) throws IOException {
+        if (shards().stream().noneMatch(dropped)) {
+            return; // each new image comes by here, and the lock may wait for the disk
+        }
+        synchronized (this) {
+            if (debts.values().removeIf(debt -> dropped.test(debt.shard()))) {
+                rewrite();
+            }
         }
     }
 
@@ -243,6 +250,21 @@ public final class DebtLedger implements Closeable {
                         Comparator.comparing(Debt::shard)
                                 .thenComparing(Debt::owner)
                                 .thenComparing(Debt::why));
+    }
+
+    /** The copies that have a debt which can be paid. */
+    public Set<OwedCopy> copies() {
+        return debts.keySet().stream()
+                .filter(debt -> !resting.test(debt.shard()))
+                .map(debt -> new OwedCopy(debt.shard(), debt.owner()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a copy has a debt, for whatever reason. */
+    public boolean isOwed(ShardId shard, NodeId owner) {
+        return !debts.isEmpty()
+                && Stream.of(Debt.Why.values())
+                        .anyMatch(why -> debts.containsKey(new Debt.Key(shard, owner, why)));
     }
 
     public Set<ShardId> shards() {

@@ -232,11 +232,12 @@ public final class ImageCache implements ClusterView, Closeable {
         scheduler.after(
                 PATIENCE,
                 () -> {
-                    asking.set(false);
                     try {
                         atLeast(version);
                     } catch (MetaUnavailableException e) {
                         LOG.debug("image {} is somewhere, but meta is away", version);
+                    } finally {
+                        asking.set(false); // not before: a new image may wait for the disk
                     }
                 });
     }

@@ -9,6 +9,7 @@ import io.annealdb.data.peer.ShardReads;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
+import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.Each;
@@ -38,6 +39,17 @@ import java.util.function.Function;
 public final class LocalReads implements ShardReads {
     private static final long OUTDATED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
+    /** May refuse a read of a whole copy, so that another owner is asked. */
+    @FunctionalInterface
+    public interface Check {
+        Check NONE = (copy, shard) -> {};
+
+        /**
+         * @throws RefusedException if it does
+         */
+        void beforeRead(Shard copy, ShardInfo shard);
+    }
+
     private final OpenScans scans = new OpenScans();
     private final ScanAhead.Room ahead = new ScanAhead.Room(Runtime.getRuntime().maxMemory() / 16);
     private final ShardPlaces places = new ShardPlaces();
@@ -48,6 +60,7 @@ public final class LocalReads implements ShardReads {
     private final OwnedShards shards;
     private final Function<ShardId, List<NodeId>> behind;
     private final Function<Shard, Optional<ShardCertificate>> missed;
+    private final Check check;
 
     /**
      * @param behind the peers that may hold hints for a copy of this node (rules.md O3)
@@ -61,6 +74,7 @@ public final class LocalReads implements ShardReads {
             OwnedShards shards,
             Function<ShardId, List<NodeId>> behind,
             Function<Shard, Optional<ShardCertificate>> missed,
+            Check check,
             Scheduler helpers,
             int cores) {
         this.helpers = helpers;
@@ -70,6 +84,7 @@ public final class LocalReads implements ShardReads {
         this.shards = shards;
         this.behind = behind;
         this.missed = missed;
+        this.check = check;
     }
 
     @Override
@@ -175,6 +190,7 @@ public final class LocalReads implements ShardReads {
             if (asItIs) {
                 return opened.of(shard);
             }
+            check.beforeRead(shard, place.get().shard());
             checkWhole(shard, owner.get());
             if (needed == Needed.CURRENT) {
                 checkNoHints(id);

@@ -91,7 +91,7 @@ final class ClientSide {
                         parts::trouble,
                         parts.peers(),
                         parts.health(),
-                        around.disk()::hangs,
+                        parts.ownerChoice(),
                         parts.deletes(),
                         points,
                         config.querySettings(),

@@ -4,6 +4,7 @@ import com.codahale.metrics.MetricRegistry;
 import com.codahale.metrics.Timer;
 import com.google.protobuf.ByteString;
 import com.sun.management.OperatingSystemMXBean;
+import io.annealdb.data.disk.DiskMonitor;
 import io.annealdb.data.disk.OwnDisk;
 import io.annealdb.data.disk.WatchedDirectory;
 import io.annealdb.data.gossip.Membership;
@@ -57,6 +58,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,9 +90,18 @@ public final class DataNode implements Closeable {
      */
     public static DataNode start(DataNodeConfig config, ClusterRepairs repairs)
             throws InterruptedException {
+        return start(config, repairs, UnaryOperator.identity());
+    }
+
+    /**
+     * @param faults stands between the node and its folder, in tests
+     */
+    static DataNode start(
+            DataNodeConfig config, ClusterRepairs repairs, UnaryOperator<Directory> faults)
+            throws InterruptedException {
         DataNode node = new DataNode();
         try {
-            node.open(named(config), repairs);
+            node.open(named(config), repairs, faults);
             return node;
         } catch (StartException | InterruptedException e) {
             node.closeQuietly();
@@ -111,12 +122,12 @@ public final class DataNode implements Closeable {
         return node.name().isEmpty() ? config.with(node.withName(HostName.own())) : config;
     }
 
-    private void open(DataNodeConfig given, ClusterRepairs repairs)
+    private void open(DataNodeConfig given, ClusterRepairs repairs, UnaryOperator<Directory> faults)
             throws IOException, InterruptedException {
         ProcessMetrics.register(metrics);
         InstantSource steady = new SteadyTime(InstantSource.system().instant(), System::nanoTime);
         OwnDisk disk = new OwnDisk(steady);
-        Directory directory = new WatchedDirectory(folder(given.data().dir()), disk);
+        Directory directory = new WatchedDirectory(faults.apply(folder(given.data().dir())), disk);
         String folder = given.data().dir().toString();
         Registration.checkFolder(directory, folder, given.node().name());
         DataNodeConfig config = Listening.of(given);
@@ -128,6 +139,8 @@ public final class DataNode implements Closeable {
                 opened.keep(
                         new ThreadScheduler(
                                 config.node().name(), () -> Runtime.getRuntime().halt(1)));
+        DiskMonitor diskMonitor = new DiskMonitor(disk, steady, metrics);
+        opened.keep(scheduler.every(DiskMonitor.INTERVAL, diskMonitor::check)::cancel);
         Engine engine =
                 LocalEngine.open(
                         engineOptions(config.data()), directory, steady, scheduler, metrics);

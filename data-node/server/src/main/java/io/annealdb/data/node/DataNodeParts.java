@@ -6,11 +6,13 @@ import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.local.HeldShards;
 import io.annealdb.data.local.LocalReads;
 import io.annealdb.data.local.OwnedShards;
+import io.annealdb.data.local.StallCheck;
 import io.annealdb.data.node.Registration.Joined;
 import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.PeerWatch;
 import io.annealdb.data.peer.Peers;
+import io.annealdb.data.query.OwnerChoice;
 import io.annealdb.data.query.QueryRegistry;
 import io.annealdb.data.repair.Adoption;
 import io.annealdb.data.repair.ForegroundGuard;
@@ -118,6 +120,7 @@ public final class DataNodeParts implements Closeable {
                         shards,
                         watch::behind,
                         adoption::missed,
+                        new StallCheck(self, around.disk(), health),
                         around.scheduler(),
                         Runtime.getRuntime().availableProcessors());
         queries =
@@ -306,6 +309,15 @@ public final class DataNodeParts implements Closeable {
 
     public Peers peers() {
         return peers;
+    }
+
+    /** Which owner of a shard a query through this node reads. */
+    public OwnerChoice ownerChoice() {
+        return new OwnerChoice(
+                self(),
+                health,
+                around.disk()::hangs,
+                (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
     }
 
     public PeerHealth health() {

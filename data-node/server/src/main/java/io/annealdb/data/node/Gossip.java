@@ -87,7 +87,7 @@ final class Gossip implements Membership.Listener, Closeable {
         images.onChange(this::tellOf);
         tellOf(images.image());
         tasks.add(scheduler.every(ROUND, () -> scheduler.execute(this::round)));
-        tasks.add(scheduler.every(LOOK, () -> scheduler.execute(this::look)));
+        tasks.add(scheduler.every(LOOK, this::look));
     }
 
     /** SWIM runs from now on, and says who lives. */

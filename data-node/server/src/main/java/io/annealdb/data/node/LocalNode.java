@@ -73,12 +73,12 @@ final class LocalNode implements NodeCalls {
 
     @Override
     public ReplicaStore copies() {
-        return writes.own;
+        return writes.intake;
     }
 
     @Override
     public HintsWaiting hintsFor(NodeId asking) {
-        return writes.queues.waitingFor(asking);
+        return writes.queues.waitingFor(asking).with(writes.debts.copies());
     }
 
     @Override

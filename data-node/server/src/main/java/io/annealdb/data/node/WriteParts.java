@@ -5,6 +5,7 @@ import io.annealdb.data.hint.HintQueues;
 import io.annealdb.data.hint.HintSender;
 import io.annealdb.data.hint.HintStore;
 import io.annealdb.data.image.ImageCache;
+import io.annealdb.data.local.BoundedIntake;
 import io.annealdb.data.local.LocalWrites;
 import io.annealdb.data.local.OwnedShards;
 import io.annealdb.data.peer.PeerHealth;
@@ -34,11 +35,14 @@ import java.io.IOException;
 final class WriteParts implements Closeable {
     private static final long PENDING_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
 
+    /** As much as a coordinator with the same heap has under way to one owner. */
+    private static final long INTAKE_BYTES_MAX = PENDING_BYTES_MAX / 2;
+
     final DebtLedger debts;
     final HintQueues queues;
     final UnderWay underWay;
     final ClosedStamp closedStamp;
-    final LocalWrites own;
+    final BoundedIntake intake;
     final HintSender hints;
     final WriteCounters counters;
     final ClusterPointsWriter points;
@@ -77,7 +81,7 @@ final class WriteParts implements Closeable {
                         images,
                         around.clock()::confirmed,
                         around.metrics());
-        own =
+        LocalWrites own =
                 new LocalWrites(
                         self,
                         images,
@@ -87,6 +91,7 @@ final class WriteParts implements Closeable {
                         around.disk(),
                         adoption::liftIfOver,
                         missed);
+        intake = new BoundedIntake(own, around.disk(), INTAKE_BYTES_MAX);
         OwnerLink link =
                 new OwnerLink(
                         self,

@@ -13,12 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
  * Asks the peers what waits there for this node. So it learns whether this node is behind (rules.md
- * O3), and which of the peers that were away are back.
+ * O3), which copies have debts, and which of the peers that were away are back.
  */
 public final class PeerWatch implements Closeable {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -54,6 +56,9 @@ public final class PeerWatch implements Closeable {
      * writes were acknowledged without this node. Guarded as the above.
      */
     private final Map<ShardId, Long> filled = new HashMap<>();
+
+    /** What each peer has named last, if anything; it stays while the peer is away. */
+    private final Map<NodeId, Set<OwedCopy>> debts = new ConcurrentHashMap<>();
 
     private Optional<Scheduler.Task> ticking = Optional.empty();
 
@@ -96,6 +101,7 @@ public final class PeerWatch implements Closeable {
                                                             state != null
                                                                     && state.confirmedMillis > at));
         }
+        debts.keySet().retainAll(others());
         for (NodeId node : others()) {
             boolean due;
             synchronized (asked) {
@@ -148,6 +154,13 @@ public final class PeerWatch implements Closeable {
         }
     }
 
+    /** Whether a peer has a debt for a copy, as of some seconds ago. */
+    public boolean isOwed(ShardId shard, NodeId owner) {
+        return !debts.isEmpty()
+                && debts.values().stream()
+                        .anyMatch(owed -> owed.contains(new OwedCopy(shard, owner)));
+    }
+
     private CompletableFuture<Void> ask(NodeId node) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         long began = clock.millis();
@@ -163,7 +176,12 @@ public final class PeerWatch implements Closeable {
                 () -> {
                     boolean nothing = false;
                     try {
-                        nothing = peers.peer(node).hintsForMe().none();
+                        HintsWaiting waiting = peers.peer(node).hintsForMe();
+                        nothing = waiting.none();
+                        debts.compute(
+                                node,
+                                (peer, before) ->
+                                        waiting.debts().isEmpty() ? null : waiting.debts());
                         health.answered(node);
                     } catch (PeerException e) {
                         health.failed(e);

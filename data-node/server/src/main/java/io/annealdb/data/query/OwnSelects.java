@@ -50,7 +50,8 @@ public final class OwnSelects implements Statements {
                         own,
                         shard -> "",
                         peers,
-                        new OwnerChoice(self, new PeerHealth(unseen), () -> false),
+                        new OwnerChoice(
+                                self, new PeerHealth(unseen), () -> false, (shard, owner) -> false),
                         work -> {});
         this.running = new QueryRegistry(self, QuerySettings.UNBOUNDED, clock, unseen);
         this.clock = clock;

@@ -4,31 +4,45 @@ import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardInfo;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * In what order a shard's owners are tried: this node, then its peers, the first of them another
  * one for each shard so that the load spreads. One that leaves comes last: it has to ask meta
- * before it answers. Those that do not answer, and this node while its disk hangs, are tried after
- * all others, not left out: one may merely have been slow, and be the only one whose copy is whole.
- * One that is being filled answers no query (rules.md O1).
+ * before it answers. A copy that has a debt comes after those without. Those that do not answer,
+ * and this node while its disk hangs, are tried after all others, not left out: one may merely have
+ * been slow, and be the only one whose copy is whole. One that is being filled answers no query
+ * (rules.md O1).
  */
-final class OwnerChoice {
+public final class OwnerChoice {
     private final NodeId self;
     private final PeerHealth health;
     private final BooleanSupplier ownDiskHangs;
+    private final BiPredicate<ShardId, NodeId> owed;
 
-    OwnerChoice(NodeId self, PeerHealth health, BooleanSupplier ownDiskHangs) {
+    /**
+     * @param owed whether an owner's copy of a shard is known to have a debt
+     */
+    public OwnerChoice(
+            NodeId self,
+            PeerHealth health,
+            BooleanSupplier ownDiskHangs,
+            BiPredicate<ShardId, NodeId> owed) {
         this.self = self;
         this.health = health;
         this.ownDiskHangs = ownDiskHangs;
+        this.owed = owed;
     }
 
-    List<NodeId> order(ShardInfo shard) {
+    public List<NodeId> order(ShardInfo shard) {
         if (shard.owners().size() == 1 && shard.owners().get(0).state() != OwnerState.FILLING) {
             return List.of(shard.owners().get(0).node());
         }
@@ -56,11 +70,15 @@ final class OwnerChoice {
         }
         order.addAll(peers);
         order.addAll(leaving);
-        List<NodeId> silent = new ArrayList<>(order);
-        silent.removeIf(this::lives);
-        order.removeAll(silent);
-        order.addAll(silent);
+        moveToEnd(order, node -> owed.test(shard.id(), node));
+        moveToEnd(order, node -> !lives(node));
         return order;
+    }
+
+    private static void moveToEnd(List<NodeId> order, Predicate<NodeId> which) {
+        List<NodeId> moved = Each.filter(order, which);
+        order.removeAll(moved);
+        order.addAll(moved);
     }
 
     private boolean lives(NodeId node) {

@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -82,7 +81,7 @@ public final class StatementExecutor implements Statements {
             Function<ShardId, String> ownTrouble,
             Peers peers,
             PeerHealth health,
-            BooleanSupplier ownDiskHangs,
+            OwnerChoice choice,
             DeleteWriter deletes,
             PointsWriter points,
             QuerySettings settings,
@@ -91,15 +90,7 @@ public final class StatementExecutor implements Statements {
             InstantSource clock,
             RandomGenerator random,
             Executor helpers) {
-        this.shards =
-                new ClusterShards(
-                        cluster,
-                        self,
-                        own,
-                        ownTrouble,
-                        peers,
-                        new OwnerChoice(self, health, ownDiskHangs),
-                        helpers);
+        this.shards = new ClusterShards(cluster, self, own, ownTrouble, peers, choice, helpers);
         this.cluster = cluster;
         this.atMeta = new ClusterChanges(meta, cluster, clock);
         this.changes = new ClusterStatements(atMeta);

@@ -53,6 +53,7 @@ final class ExampleCopies implements Closeable {
                         shards,
                         copy -> List.of(),
                         copy -> Optional.empty(),
+                        LocalReads.Check.NONE,
                         scheduler,
                         Runtime.getRuntime().availableProcessors());
         try {

@@ -67,6 +67,7 @@ class LocalReadsTest {
                         shards,
                         copy -> List.of(),
                         copy -> Optional.empty(),
+                        LocalReads.Check.NONE,
                         time,
                         1);
     }

@@ -62,6 +62,7 @@ class RenewableScanTest {
                         shards,
                         copy -> withHints,
                         copy -> Optional.empty(),
+                        LocalReads.Check.NONE,
                         time,
                         2);
         for (int at = 1; at <= POINTS; at++) {

@@ -16,8 +16,14 @@ import io.annealdb.storage.ShardView;
 import io.annealdb.wire.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +40,7 @@ public final class RealCluster implements Closeable {
     private final Map<String, String> settings = new HashMap<>();
     private final Map<Integer, Map<String, String>> ports = new HashMap<>();
     private final Map<Integer, DataNode> nodes = new TreeMap<>();
+    private final Map<Integer, FaultyDisk> disks = new HashMap<>();
 
     public RealCluster(Path root, int replication) throws IOException {
         this(root, replication, "c-1");
@@ -55,8 +62,8 @@ public final class RealCluster implements Closeable {
 
     public RealCluster start(int... numbers) throws Exception {
         for (int number : numbers) {
-            nodes.put(
-                    number, DataNode.start(config(number, "data-" + number), ClusterRepairs.NONE));
+            DataNodeConfig config = config(number, "data-" + number);
+            nodes.put(number, DataNode.start(config, ClusterRepairs.NONE, disk(number)::around));
         }
         return this;
     }
@@ -79,6 +86,28 @@ public final class RealCluster implements Closeable {
         changed.put("node.rpc-bind-address", address);
         changed.put("node.rpc-advertise-address", address.replace("127.0.0.1", "localhost"));
         ports.put(to, changed);
+    }
+
+    FaultyDisk disk(int number) {
+        return disks.computeIfAbsent(number, n -> new FaultyDisk());
+    }
+
+    /** The body of the answer to a GET. */
+    String get(int number, String path) throws IOException {
+        URL url =
+                URI.create("http://127.0.0.1:" + node(number).httpAddress().getPort() + path)
+                        .toURL();
+        HttpURLConnection call = (HttpURLConnection) url.openConnection();
+        call.setReadTimeout((int) Duration.ofSeconds(25).toMillis());
+        try (InputStream body =
+                call.getResponseCode() < 400 ? call.getInputStream() : call.getErrorStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    String query(int number, String statement) throws IOException {
+        return get(
+                number, "/query?db=db&q=" + URLEncoder.encode(statement, StandardCharsets.UTF_8));
     }
 
     Path folder(int number) {
@@ -159,6 +188,7 @@ public final class RealCluster implements Closeable {
 
     @Override
     public void close() throws IOException {
+        disks.values().forEach(FaultyDisk::recover);
         for (DataNode node : nodes.values()) {
             node.close();
         }

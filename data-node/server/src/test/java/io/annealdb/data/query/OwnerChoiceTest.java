@@ -13,7 +13,9 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.HashKey;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +24,7 @@ class OwnerChoiceTest {
             new GridGeometry(new TimeRange(0, 64_000_000_000L), new HashKey(1, 2));
 
     private boolean ownDiskHangs;
+    private final Set<Integer> owed = new HashSet<>();
     private final PeerHealth health = new PeerHealth(new MetricRegistry());
 
     /** In what order node {@code self} tries the owners of a shard whose nodes are 1, 2, … */
@@ -30,7 +33,11 @@ class OwnerChoiceTest {
                 IntStream.range(0, states.length)
                         .mapToObj(i -> new Owner(new NodeId(i + 1), states[i]))
                         .toList();
-        return new OwnerChoice(new NodeId(self), health, () -> ownDiskHangs)
+        return new OwnerChoice(
+                        new NodeId(self),
+                        health,
+                        () -> ownDiskHangs,
+                        (id, owner) -> owed.contains(owner.value()))
                 .order(new ShardInfo(new ShardId(shard), owners, GRID, 1)).stream()
                         .map(NodeId::value)
                         .toList();
@@ -55,6 +62,15 @@ class OwnerChoiceTest {
         silent(3);
         assertThat(order(2, 4, serving, serving, serving)).containsExactly(2, 1, 3);
         assertThat(order(4, 4, serving, serving, OwnerState.LEAVING)).containsExactly(2, 1, 3);
+    }
+
+    @Test
+    void aCopyWithADebtIsTriedAfterThoseWithoutAndBeforeSilentOwners() {
+        OwnerState serving = OwnerState.SERVING;
+        owed.add(2);
+        assertThat(order(2, 4, serving, serving, serving)).containsExactly(1, 3, 2);
+        silent(1);
+        assertThat(order(2, 4, serving, serving, serving)).containsExactly(3, 2, 1);
     }
 
     @Test

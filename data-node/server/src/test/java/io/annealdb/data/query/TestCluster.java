@@ -99,7 +99,8 @@ final class TestCluster implements ClusterView {
                         shard -> ownTrouble,
                         this::peer,
                         health,
-                        () -> false,
+                        new OwnerChoice(
+                                new NodeId(1), health, () -> false, (shard, owner) -> false),
                         (database, policy, series, minTime, maxTime) -> {
                             deleted.add(new Deleted(database, series, minTime, maxTime));
                             return deleteOutcome;

@@ -111,7 +111,7 @@ final class RealAppendFile extends PooledFile<RandomAccessFile> implements Direc
                 path()
                         + " cannot be written: "
                         + why.getMessage()
-                        + ". Make room on its disk, or mend it; the node goes on by itself then.",
+                        + ". Make room on its disk, or repair it; the node goes on by itself then.",
                 why);
     }
 

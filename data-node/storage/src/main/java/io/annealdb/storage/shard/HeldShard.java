@@ -26,6 +26,7 @@ import io.annealdb.storage.shard.state.ShardCondition;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -401,6 +402,12 @@ public final class HeldShard implements Shard {
         LocalView view = use(LocalShard::view);
         read = true;
         return view;
+    }
+
+    @Override
+    public boolean awaitReadable(Duration timeout) {
+        LocalShard shard = open;
+        return shard == null || shard.awaitReadable(timeout);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
@@ -31,9 +32,11 @@ import io.annealdb.storage.shard.write.Rewrites;
 import io.annealdb.storage.shard.write.ShardWrites;
 import io.annealdb.storage.shard.write.Upkeep;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A shard that is open: its {@link ShardState}, and all who read it or work on it. */
@@ -186,6 +189,19 @@ public final class LocalShard implements Shard {
         } finally {
             state.lock().unlock();
         }
+    }
+
+    @Override
+    public boolean awaitReadable(Duration timeout) {
+        ReentrantLock lock = state.lock();
+        if (!lock.isLocked()) {
+            return true;
+        }
+        boolean free = Uninterruptibles.tryLockUninterruptibly(lock, timeout);
+        if (free) {
+            lock.unlock();
+        }
+        return free;
     }
 
     @Override

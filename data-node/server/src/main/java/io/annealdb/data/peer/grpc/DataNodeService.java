@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.data.peer.AnsweredPoints;
-import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.image.repair.OrderCodec;
@@ -154,15 +153,7 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     @Override
     public void hintsFor(HintsForRequest request, StreamObserver<HintsForReply> out) {
-        answer(
-                out,
-                () -> {
-                    HintsWaiting waiting = node.hintsFor(new NodeId(request.getNodeId()));
-                    return HintsForReply.newBuilder()
-                            .setBytes(waiting.bytes())
-                            .setPoints(waiting.points())
-                            .build();
-                });
+        answer(out, () -> HintsMessages.encode(node.hintsFor(new NodeId(request.getNodeId()))));
     }
 
     @Override

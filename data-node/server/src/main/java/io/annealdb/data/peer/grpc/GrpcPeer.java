@@ -25,7 +25,6 @@ import io.annealdb.points.ShardId;
 import io.annealdb.proto.CurrentImageRequest;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.FilesHereRequest;
-import io.annealdb.proto.HintsForReply;
 import io.annealdb.proto.HintsForRequest;
 import io.annealdb.proto.KillQueryRequest;
 import io.annealdb.proto.NodeStatusReply;
@@ -254,8 +253,7 @@ final class GrpcPeer implements Peer {
     @Override
     public HintsWaiting hintsForMe() {
         HintsForRequest request = HintsForRequest.newBuilder().setNodeId(self.value()).build();
-        HintsForReply reply = blocking(SIGN_OF_LIFE_MAX, stub -> stub.hintsFor(request));
-        return new HintsWaiting(reply.getBytes(), reply.getPoints());
+        return HintsMessages.decode(blocking(SIGN_OF_LIFE_MAX, stub -> stub.hintsFor(request)));
     }
 
     @Override

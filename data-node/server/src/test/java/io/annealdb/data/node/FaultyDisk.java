@@ -1,0 +1,55 @@
+package io.annealdb.data.node;
+
+import com.google.common.reflect.Reflection;
+import io.annealdb.storage.disk.Directory;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** A real disk whose writes and fsyncs hang or fail when a test says so. */
+final class FaultyDisk {
+    private static final Set<String> CHANGES = Set.of("write", "force", "forceFolder");
+
+    private volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
+    private volatile boolean failing;
+
+    Directory around(Directory real) {
+        return faulty(Directory.class, real);
+    }
+
+    void hang() {
+        answering = new CompletableFuture<>();
+    }
+
+    void fail() {
+        failing = true;
+    }
+
+    void recover() {
+        failing = false;
+        answering.complete(null);
+    }
+
+    private <T> T faulty(Class<T> type, Object real) {
+        return Reflection.newProxy(
+                type,
+                (proxy, method, arguments) -> {
+                    if (CHANGES.contains(method.getName())) {
+                        answering.join();
+                        if (failing) {
+                            throw new IOException("Input/output error");
+                        }
+                    }
+                    try {
+                        Object answer = method.invoke(real, arguments);
+                        Class<?> given = method.getReturnType();
+                        boolean changes =
+                                given == Directory.class || given == Directory.AppendFile.class;
+                        return changes ? faulty(given, answer) : answer;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+}

@@ -42,7 +42,7 @@ groups:
           severity: page
         annotations:
           summary: "The disk of {{ $labels.instance }} does not answer, or fails"
-          description: "anneal status names the file and the error; journalctl -k on that machine has what the kernel says. Other owners store and read meanwhile. The node goes on by itself once the disk works; if it is lost: anneal node replace."
+          description: "anneal status names the file and the error; journalctl -k on that machine has what the kernel says. Other nodes do its work meanwhile. It goes on by itself once the disk works; if that is lost: anneal node replace, or anneal meta remove."
       - alert: AnnealWritesFail
         expr: rate(write_error_total[5m]) / rate(write_req_total[5m]) > 0.01
         for: 5m

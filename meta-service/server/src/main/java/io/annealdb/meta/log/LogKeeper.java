@@ -1,5 +1,6 @@
 package io.annealdb.meta.log;
 
+import com.codahale.metrics.Gauge;
 import io.annealdb.image.ClusterImage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,6 +28,7 @@ final class LogKeeper implements Closeable {
     private static final long RETRY_MILLIS_MAX = 10_000;
 
     private final RaftRun.Setup setup;
+    private final LogStall stall;
     private final Thread thread;
     private final Closeable movedMembers;
     private volatile RaftRun run;
@@ -40,7 +42,9 @@ final class LogKeeper implements Closeable {
      */
     LogKeeper(RaftRun.Setup setup) throws IOException {
         this.setup = setup;
+        this.stall = new LogStall(setup.name());
         this.run = RaftRun.begin(setup, 0, this::failed);
+        setup.metrics().register("disk.stalled.seconds", (Gauge<Integer>) stall::seconds);
         this.thread = new Thread(this::keep, setup.name() + "-log-keeper");
         thread.setDaemon(true);
         thread.start();
@@ -60,7 +64,12 @@ final class LogKeeper implements Closeable {
 
     /** Why the log takes no entries; empty if it does. */
     Optional<String> trouble() {
-        return trouble.isEmpty() ? Optional.empty() : Optional.of(trouble);
+        return trouble.isEmpty() ? stall.trouble() : Optional.of(trouble);
+    }
+
+    /** Whether entries wait for a disk that does not answer. */
+    boolean isStalled() {
+        return stall.isStalled();
     }
 
     /** An entry could not be written. */
@@ -89,8 +98,17 @@ final class LogKeeper implements Closeable {
     }
 
     /** False once the log is closed. */
-    private synchronized boolean awaitTrouble() throws InterruptedException {
-        while (!closed && !failed) {
+    private boolean awaitTrouble() throws InterruptedException {
+        while (runsAfterPause()) {
+            stall.check(run); // without the lock, for which threads of Ratis may wait
+        }
+        synchronized (this) {
+            return !closed;
+        }
+    }
+
+    private synchronized boolean runsAfterPause() throws InterruptedException {
+        if (!closed && !failed) {
             wait(LOOK_MILLIS);
             if (!closed && !failed && run.info().isEmpty()) {
                 failed(new IOException("Raft has ended; the node's log says why"));
@@ -100,7 +118,7 @@ final class LogKeeper implements Closeable {
                 ExitUtils.clear();
             }
         }
-        return !closed;
+        return !closed && !failed;
     }
 
     private boolean isRemoved() {

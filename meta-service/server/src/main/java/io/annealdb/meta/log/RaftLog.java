@@ -192,6 +192,7 @@ public final class RaftLog implements Closeable {
      * @throws NoLeaderException if nobody led for some seconds; the command may yet take effect
      */
     public MetaReply propose(MetaCommand command) throws NoLeaderException {
+        refuseIfStalled();
         try {
             return answer(client.send(peers(), leader(), message(command)));
         } catch (IOException e) {
@@ -226,6 +227,7 @@ public final class RaftLog implements Closeable {
     public ClusterImage readLinearizable() throws NoLeaderException, InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
+            refuseIfStalled();
             long seen = leadership.changes();
             try {
                 RaftClientReply reply =
@@ -244,6 +246,13 @@ public final class RaftLog implements Closeable {
                 LOG.debug("A read waits for a leader.", e);
                 leadership.awaitChange(seen, Math.min(100, millisUntil(deadline)));
             }
+        }
+    }
+
+    /** So that the caller goes to another member at once. */
+    private void refuseIfStalled() throws NoLeaderException {
+        if (keeper.isStalled() && peers().size() > 1) {
+            throw noMajority(new IOException("the log is stalled"));
         }
     }
 

@@ -15,9 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
@@ -53,6 +55,15 @@ final class RaftRun implements Closeable {
             return dir.resolve(group.getGroupId().getUuid().toString());
         }
     }
+
+    /**
+     * Indexes of the last entry of the log.
+     *
+     * @param flushed of those that are on disk
+     */
+    record Progress(long appended, long flushed) {}
+
+    private static final long STEP_DOWN_MILLIS_MAX = 1_000;
 
     private final Setup setup;
     private final RaftServer server;
@@ -153,6 +164,31 @@ final class RaftRun implements Closeable {
                     : Optional.of(info);
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Of a server that has ended, nothing waits for the disk. */
+    Progress progress() {
+        try {
+            RaftServer.Division own = server.getDivision(setup.group().getGroupId());
+            long appended = own.getRaftLog().getNextIndex() - 1;
+            return new Progress(appended, own.getRaftLog().getFlushIndex());
+        } catch (IOException | IllegalStateException e) {
+            return new Progress(0, 0);
+        }
+    }
+
+    /** Has the others elect, if this node leads; does not wait for that. */
+    void stepDown() throws IOException {
+        if (info().filter(DivisionInfo::isLeader).isPresent()) {
+            server.transferLeadershipAsync(
+                    new TransferLeadershipRequest(
+                            ClientId.randomId(),
+                            server.getId(),
+                            setup.group().getGroupId(),
+                            0,
+                            null,
+                            STEP_DOWN_MILLIS_MAX));
         }
     }
 

@@ -166,6 +166,25 @@ class RaftLogIT {
     }
 
     @Test
+    void aLeaderWhoseDiskHangsLetsAnotherLead() throws Exception {
+        found(3);
+        create(0, 1);
+        String hanging = leader();
+        RaftLog other = logs.get(hanging.equals("m1") ? "m2" : "m1");
+
+        try (HangingLogDisk disk = new HangingLogDisk(hanging, GROUP)) {
+            assertThat(other.propose(createDatabase("meanwhile")).getError()).isEmpty();
+
+            assertThat(leader()).isNotEqualTo(hanging);
+            assertThatThrownBy(logs.get(hanging)::readLinearizable)
+                    .hasMessageContaining("its disk has not taken an entry");
+        }
+
+        await().atMost(PATIENCE).until(() -> logs.get(hanging).trouble().isEmpty());
+        assertThat(logs.get(hanging).readLinearizable().databases()).hasSize(2);
+    }
+
+    @Test
     void aRestartReadsTheSnapshotAndTheLogBehindIt() throws Exception {
         found(1);
         create(0, 110);

@@ -122,7 +122,10 @@ public record RepairReport(
         List<Shard> shards = job.shards().stream().map(shard -> shard(shard, image)).toList();
         long ran =
                 job.finished().isPresent() && job.started().isPresent()
-                        ? Duration.between(job.started().get(), job.finished().get()).toMillis()
+                        ? Math.max(
+                                0,
+                                Duration.between(job.started().get(), job.finished().get())
+                                        .toMillis())
                         : shards.stream()
                                 .flatMap(shard -> shard.hops().stream())
                                 .mapToLong(Hop::millis)

@@ -80,6 +80,9 @@ public interface Engine extends Closeable {
      */
     Optional<String> writeRefusal();
 
+    /** Whether rows were refused for want of disk space or heap at the last look; never waits. */
+    boolean refusesWrites();
+
     /**
      * To be called after each garbage collection that has left little of the heap free: caches get
      * smaller, and if that is not enough rows are refused until there is room. Returns at once.

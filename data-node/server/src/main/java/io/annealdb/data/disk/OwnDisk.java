@@ -19,6 +19,9 @@ public final class OwnDisk {
     /** A disk that is merely busy takes less for one call. */
     private static final long CALL_MILLIS_MAX = Duration.ofSeconds(5).toMillis();
 
+    /** Longer than the fsync of a whole shard's copy: it is no use to wait for it any more. */
+    private static final Duration UNRESPONSIVE_AFTER = Duration.ofSeconds(15);
+
     /** A failure says nothing of a disk that has not been written to for so long. */
     private static final long FAILURE_MILLIS_MAX = Duration.ofMinutes(1).toMillis();
 
@@ -119,6 +122,11 @@ public final class OwnDisk {
     /** Whether it is stalled, and no rows have been stored for as long although some wait. */
     public boolean stallsRows() {
         return rowsWait() > CALL_MILLIS_MAX && isStalled();
+    }
+
+    /** Whether it has been stalled for so long that repairs and checks are to go on without it. */
+    public boolean isUnresponsive() {
+        return stalledFor().compareTo(UNRESPONSIVE_AFTER) > 0;
     }
 
     /** How long the call that stalls it has been under way; zero if it is not stalled. */

@@ -155,7 +155,7 @@ public final class DataNodeParts implements Closeable {
                         config,
                         coordinator,
                         wall,
-                        around.disk()::trouble,
+                        around.disk(),
                         writes,
                         around.engine(),
                         shard -> OwnedShards.isFilledAt(self, images.image(), shard),
@@ -170,7 +170,9 @@ public final class DataNodeParts implements Closeable {
                 config.hintedHandoff().bytesMax(),
                 around.engine(),
                 () -> sinceBackup(images.image(), around.clock().wallMillis()));
-        calls = new LocalNode(writes, reads, repair, images, gossip, queries, report);
+        calls =
+                new LocalNode(
+                        writes, reads, repair, images, gossip, queries, report, around.disk());
         KeptDeletePurge keptDeletes = new KeptDeletePurge(around.engine(), images::image);
         upkeep =
                 new NodeUpkeep(

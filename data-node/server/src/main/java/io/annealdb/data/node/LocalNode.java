@@ -1,5 +1,6 @@
 package io.annealdb.data.node;
 
+import io.annealdb.data.disk.OwnDisk;
 import io.annealdb.data.gossip.Whisper;
 import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.local.LocalReads;
@@ -9,6 +10,7 @@ import io.annealdb.data.peer.CopySession;
 import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.QueryInfo;
+import io.annealdb.data.peer.RefusedException;
 import io.annealdb.data.peer.ReplicaStore;
 import io.annealdb.data.peer.VerifiedCopy;
 import io.annealdb.data.query.QueryRegistry;
@@ -53,6 +55,7 @@ final class LocalNode implements NodeCalls {
     private final Gossip gossip;
     private final QueryRegistry queries;
     private final NodeReport report;
+    private final OwnDisk disk;
 
     LocalNode(
             WriteParts writes,
@@ -61,7 +64,8 @@ final class LocalNode implements NodeCalls {
             ImageCache images,
             Gossip gossip,
             QueryRegistry queries,
-            NodeReport report) {
+            NodeReport report,
+            OwnDisk disk) {
         this.writes = writes;
         this.reads = reads;
         this.repair = repair;
@@ -69,6 +73,7 @@ final class LocalNode implements NodeCalls {
         this.gossip = gossip;
         this.queries = queries;
         this.report = report;
+        this.disk = disk;
     }
 
     @Override
@@ -154,6 +159,9 @@ final class LocalNode implements NodeCalls {
 
     @Override
     public List<OwnerRoot> roots(RootsQuestion question) {
+        if (disk.isUnresponsive()) {
+            throw new RefusedException(disk.trouble());
+        }
         return repair.roots(question);
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.data.node;
 
+import io.annealdb.data.disk.OwnDisk;
 import io.annealdb.data.hint.Debt;
 import io.annealdb.data.hint.QueueStatus;
 import io.annealdb.data.peer.PeerWatch;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +39,7 @@ final class NodeReport {
     private final DataNodeConfig config;
     private final CoordinatorClock clock;
     private final WallClock wall;
-    private final Supplier<String> diskTrouble;
+    private final OwnDisk disk;
     private final WriteParts writes;
     private final Engine engine;
     private final Predicate<ShardId> filling;
@@ -55,7 +55,7 @@ final class NodeReport {
             DataNodeConfig config,
             CoordinatorClock clock,
             WallClock wall,
-            Supplier<String> diskTrouble,
+            OwnDisk disk,
             WriteParts writes,
             Engine engine,
             Predicate<ShardId> filling,
@@ -66,7 +66,7 @@ final class NodeReport {
         this.config = config;
         this.clock = clock;
         this.wall = wall;
-        this.diskTrouble = diskTrouble;
+        this.disk = disk;
         this.writes = writes;
         this.engine = engine;
         this.filling = filling;
@@ -90,7 +90,7 @@ final class NodeReport {
         writes.debts.debts().forEach(debt -> out.addDebts(encode(debt)));
         roots.of(engine.shards()).forEach(out::addShards);
         engine.unopened().forEach((spec, why) -> out.addShards(encode(spec.id(), unopened(why))));
-        if (diskTrouble.get().isEmpty()) {
+        if (disk.trouble().isEmpty()) {
             aside(engine::orphans, "an orphan, set aside").forEach(out::addShards);
             aside(engine::droppedBytes, "dropped, set aside").forEach(out::addShards);
         }
@@ -118,7 +118,7 @@ final class NodeReport {
      */
     private String trouble() {
         String clocks = wall.trouble();
-        return Optional.of(diskTrouble.get())
+        return Optional.of(disk.trouble())
                 .filter(trouble -> !trouble.isEmpty())
                 .or(engine::writeRefusal)
                 .or(() -> clocks.isEmpty() ? engine.warning() : Optional.of(clocks))
@@ -158,7 +158,7 @@ final class NodeReport {
      * @param wallMillis what this node's own wall clock shows
      */
     HeartbeatRequest heartbeat(ClusterImage image, long wallMillis) {
-        String disk = diskTrouble.get();
+        String diskTrouble = disk.trouble();
         HeartbeatRequest.Builder out =
                 HeartbeatRequest.newBuilder()
                         .setNodeId(self.value())
@@ -168,7 +168,12 @@ final class NodeReport {
                         .setWallClock(wallMillis)
                         .setReadsCutGroups(true)
                         .setClosed(writes.closedStamp.now())
-                        .setClockTrouble(disk.isEmpty() ? wall.trouble() : disk);
+                        .setClockTrouble(diskTrouble.isEmpty() ? wall.trouble() : diskTrouble)
+                        .setDiskUnresponsive(disk.isUnresponsive())
+                        .setRefusesWrites(
+                                engine.refusesWrites()
+                                        || disk.isStalled()
+                                        || disk.failure().isPresent());
         writes.hints.status().forEach(queue -> out.addHints(encode(queue)));
         writes.debts.debts().forEach(debt -> out.addDebts(encode(debt)));
         for (Shard shard : engine.shards()) {

@@ -40,6 +40,24 @@ class OwnDiskTest {
     }
 
     @Test
+    void theLongerOneCallTakesTheLessIsLeftToTheDisk() {
+        try (OwnDisk.Call call = disk.call("fsync", "a")) {
+            now += 4_000;
+            assertThat(disk.isStalled()).isFalse();
+            now += 2_000;
+            assertThat(disk.isStalled()).isTrue();
+            assertThat(disk.stallsRows()).as("no rows wait").isFalse();
+            assertThat(disk.isUnresponsive()).isFalse();
+            disk.storing();
+            now += 10_000;
+            assertThat(disk.stallsRows()).isTrue();
+            assertThat(disk.isUnresponsive()).isTrue();
+        }
+        assertThat(disk.stallsRows()).as("rows wait for a flush").isFalse();
+        assertThat(disk.stalledFor()).isZero();
+    }
+
+    @Test
     void aCallThatDoesNotReturnIsNamedWhateverItIs() throws IOException {
         Directory hanging = hanging(Directory.class, new MemoryDirectory());
         Directory watched = new WatchedDirectory(hanging, disk).in("hh");

@@ -256,6 +256,7 @@ public final class LocalEngine implements Engine {
         IdleShards.close(shards.all(), open, options);
         ShardChecks.checkSome(shards.all(), metrics);
         coldMerges.look();
+        gate.lookIfReadOnly();
     }
 
     @Override
@@ -332,6 +333,11 @@ public final class LocalEngine implements Engine {
     @Override
     public Optional<String> writeRefusal() {
         return gate.refusal();
+    }
+
+    @Override
+    public boolean refusesWrites() {
+        return !gate.standingRefusal().isEmpty();
     }
 
     @Override

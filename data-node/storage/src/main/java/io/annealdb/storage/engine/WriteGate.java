@@ -88,7 +88,15 @@ final class WriteGate {
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
     }
 
-    private String standingRefusal() {
+    /** So that a node to which nobody writes any more does not stay read-only. */
+    void lookIfReadOnly() {
+        if (!refusal.isEmpty()) {
+            look(0);
+        }
+    }
+
+    /** As of the last look; empty if there is none. */
+    String standingRefusal() {
         String ofDisk = refusal;
         return ofDisk.isEmpty() ? heap.refusal() : ofDisk;
     }

@@ -10,7 +10,6 @@ import io.annealdb.meta.log.NoLeaderException;
 import io.annealdb.meta.log.RaftLog;
 import io.annealdb.meta.members.MemberChanges;
 import io.annealdb.meta.members.MetaPeers;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.CreateNextGroups;
 import io.annealdb.proto.DropExpired;
@@ -199,9 +198,8 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
                                             CreateNextGroups.newBuilder()
                                                     .setAhead(AHEAD.toNanos())
                                                     .addAllLiving(
-                                                            liveness.living(log.image()).stream()
-                                                                    .map(NodeId::value)
-                                                                    .toList())));
+                                                            liveness.forNewShards(
+                                                                    log.image(), List.of()))));
                 });
     }
 

@@ -66,15 +66,39 @@ public final class LivenessTable {
         return heard == null ? startMillis : heard.atMillis();
     }
 
-    /** The nodes of an image that are not dead, the first choice for new shards. */
+    /** Whether work that needs a node would wait in vain: it is dead, or its disk unresponsive. */
+    public boolean isAbsent(NodeId node) {
+        return stateOf(node) == Liveness.DEAD || lastRequest(node).getDiskUnresponsive();
+    }
+
+    /** The nodes of an image that are not absent. */
     public List<NodeId> living(ClusterImage image) {
         return image.dataNodes().stream()
                 .map(DataNodeInfo::id)
-                .filter(node -> stateOf(node) != Liveness.DEAD)
+                .filter(node -> !isAbsent(node))
                 .toList();
     }
 
-    /** What the wall clocks of those show; a node of a release that does not say it is left out. */
+    /**
+     * The first choice for new shards.
+     *
+     * @param living ids, as whoever needs the shards sees it; if none, as this table does
+     * @return those that store writes by their own word; all, if none does
+     */
+    public List<Integer> forNewShards(ClusterImage image, List<Integer> living) {
+        List<Integer> known =
+                living.isEmpty() ? living(image).stream().map(NodeId::value).toList() : living;
+        List<Integer> storing =
+                known.stream()
+                        .filter(id -> !lastRequest(new NodeId(id)).getRefusesWrites())
+                        .toList();
+        return storing.isEmpty() ? known : storing;
+    }
+
+    /**
+     * What the wall clocks of the living show; a node of a release that does not say it is left
+     * out.
+     */
     public List<Long> wallClocks(ClusterImage image) {
         return living(image).stream()
                 .map(this::lastRequest)

@@ -185,9 +185,10 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
         if (out.getNow() == 0) {
             out.setNow(clock.millis());
         }
-        if (out.hasEnsureGroups() && out.getEnsureGroups().getLivingCount() == 0) {
-            liveness.living(log.image())
-                    .forEach(node -> out.getEnsureGroupsBuilder().addLiving(node.value()));
+        if (out.hasEnsureGroups()) {
+            List<Integer> preferred =
+                    liveness.forNewShards(log.image(), out.getEnsureGroups().getLivingList());
+            out.getEnsureGroupsBuilder().clearLiving().addAllLiving(preferred);
         }
         if (out.hasClaimContinuousRuns()) {
             liveness.living(log.image())
@@ -208,8 +209,7 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
                     .forEach(node -> out.getRebalanceBuilder().addLiving(node.value()));
         }
         if (out.hasCutGroups()) {
-            liveness.living(log.image())
-                    .forEach(node -> out.getCutGroupsBuilder().addLiving(node.value()));
+            out.getCutGroupsBuilder().addAllLiving(liveness.forNewShards(log.image(), List.of()));
             liveness.unableToReadCutGroups(log.image())
                     .forEach(node -> out.getCutGroupsBuilder().addUnable(node.value()));
         }

@@ -5,7 +5,6 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.image.repair.RepairCodec;
 import io.annealdb.image.repair.RootsCodec;
-import io.annealdb.meta.liveness.Liveness;
 import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
@@ -71,7 +70,7 @@ final class DataNodeOwners implements Owners {
             Supplier<ClusterImage> image,
             LivenessTable liveness,
             InstantSource clock) {
-        this.dead = new DeadNodes(node -> liveness.stateOf(node) == Liveness.DEAD, clock);
+        this.dead = new DeadNodes(liveness::isAbsent, clock);
         this.channels = channels;
         this.image = image;
         this.clock = clock;
@@ -319,7 +318,9 @@ final class DataNodeOwners implements Owners {
         OptionalLong millis = dead.deadline(node, usualMillis);
         if (millis.isEmpty()) {
             throw new OwnerUnavailableException(
-                    node, nameOf(node) + " does not answer, and sends no heartbeats");
+                    node,
+                    nameOf(node)
+                            + " does not answer, and sends no heartbeats or has a disk that hangs");
         }
         return DataNodeGrpc.newBlockingStub(channelTo(node))
                 .withDeadlineAfter(millis.getAsLong(), TimeUnit.MILLISECONDS);

@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Spares a job the wait for nodes that send no heartbeats: one that hangs would cost it a whole
- * deadline for each shard. Such a node is still asked now and then, briefly, since its heartbeats
- * alone may be lost. For any thread.
+ * Spares a job the wait for nodes that send no heartbeats, or whose disk is unresponsive: one that
+ * hangs would cost it a whole deadline for each shard. Such a node is still asked now and then,
+ * briefly, since its heartbeats alone may be lost. For any thread.
  */
 final class DeadNodes {
     static final long CALL_MILLIS_MAX = 3_000;

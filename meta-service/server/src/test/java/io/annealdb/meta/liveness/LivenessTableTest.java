@@ -13,6 +13,7 @@ import io.annealdb.proto.NodeLivenessProto;
 import io.annealdb.proto.RegisterDataNode;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LivenessTableTest {
@@ -53,6 +54,26 @@ class LivenessTableTest {
         assertThat(table.stateOf(ONE)).isEqualTo(Liveness.DEAD);
         table.heard(beat(ONE, 1).build());
         assertThat(table.stateOf(ONE)).isEqualTo(Liveness.ALIVE);
+    }
+
+    @Test
+    void aNodeWhoseDiskIsUnresponsiveIsAliveButGivenNoWork() {
+        table.heard(beat(ONE, 1).setDiskUnresponsive(true).build());
+        assertThat(table.stateOf(ONE)).isEqualTo(Liveness.ALIVE);
+        assertThat(table.isAbsent(ONE)).isTrue();
+        assertThat(table.living(image)).containsExactly(TWO);
+
+        table.heard(beat(ONE, 1).build());
+        assertThat(table.living(image)).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void aNodeThatRefusesWritesIsRepairedButGetsNewShardsLast() {
+        table.heard(beat(ONE, 1).setRefusesWrites(true).build());
+        assertThat(table.living(image)).containsExactly(ONE, TWO);
+        assertThat(table.forNewShards(image, List.of())).containsExactly(2);
+        assertThat(table.forNewShards(image, List.of(1, 2))).containsExactly(2);
+        assertThat(table.forNewShards(image, List.of(1))).containsExactly(1);
     }
 
     @Test

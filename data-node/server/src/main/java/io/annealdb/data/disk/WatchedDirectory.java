@@ -10,12 +10,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A directory that lets {@link OwnDisk} know of each call. */
+/** A directory that lets {@link OwnDisk} know of each call, and {@link BadSectors} judge reads. */
 public final class WatchedDirectory implements Directory {
     private final Directory real;
     private final OwnDisk disk;
+    private final BadSectors sectors;
 
     public WatchedDirectory(Directory real, OwnDisk disk) {
+        this(real, disk, new BadSectors(real));
+    }
+
+    private WatchedDirectory(Directory real, OwnDisk disk, BadSectors sectors) {
+        this.sectors = sectors;
         this.real = real;
         this.disk = disk;
     }
@@ -85,7 +91,7 @@ public final class WatchedDirectory implements Directory {
 
     @Override
     public Directory in(String folder) {
-        return new WatchedDirectory(real.in(folder), disk);
+        return new WatchedDirectory(real.in(folder), disk, sectors);
     }
 
     @Override
@@ -176,7 +182,7 @@ public final class WatchedDirectory implements Directory {
         @Override
         public void read(long position, ByteBuffer into) throws IOException {
             try (OwnDisk.Call call = disk.call("read", path)) {
-                file.read(position, into);
+                sectors.read(real, path, file, position, into);
             }
         }
 

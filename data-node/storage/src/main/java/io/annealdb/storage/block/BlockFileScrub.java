@@ -12,7 +12,6 @@ import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.SeriesMerge;
 import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +53,8 @@ public final class BlockFileScrub {
      *
      * @return bytes read; 0 once all was read and found good
      * @throws DamagedException if something is not good; the file's observer was told
-     * @throws UncheckedIOException if the file is gone
+     * @throws UncheckedIOException if the file is gone, or the disk refuses: that says nothing of
+     *     the file
      */
     public long step(long bytesMax) {
         try {
@@ -71,12 +71,6 @@ public final class BlockFileScrub {
             return read;
         } catch (MalformedException e) {
             throw file.damaged(e.getMessage());
-        } catch (UncheckedIOException e) {
-            if (e.getCause() instanceof NoSuchFileException) {
-                throw e; // its shard has let go of it meanwhile
-            }
-            // A disk that cannot give back what it took is damage like any other.
-            throw file.damaged("it cannot be read: " + e.getCause().getMessage());
         }
     }
 

@@ -100,6 +100,20 @@ class ScrubberTest {
     }
 
     @Test
+    void aReadThatIsRefusedOnceSetsNoFileAside() throws IOException {
+        for (int call = 1; call <= 40; call++) {
+            Fixture fixture = withFiles(5, 2);
+            start(fixture, 1 << 20);
+            fixture.disk.refuseOnceAfter(call);
+
+            time.pass(LONG_ENOUGH);
+
+            assertThat(fixture.disk.hasRefused()).isTrue();
+            assertThat(fixture.shard.health()).as("call %d", call).isEqualTo(ShardHealth.WHOLE);
+        }
+    }
+
+    @Test
     void aFileThatWasCutOrReplacedUnderTheNodeIsFound() throws IOException {
         for (boolean cut : List.of(true, false)) {
             Fixture fixture = withFiles(7, 2);

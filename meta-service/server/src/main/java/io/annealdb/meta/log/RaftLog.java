@@ -227,7 +227,9 @@ public final class RaftLog implements Closeable {
     public ClusterImage readLinearizable() throws NoLeaderException, InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
-            refuseIfStalled();
+            if (peers().size() > 1) { // alone, it has applied all that was acknowledged
+                refuseIfStalled();
+            }
             long seen = leadership.changes();
             try {
                 RaftClientReply reply =
@@ -249,9 +251,9 @@ public final class RaftLog implements Closeable {
         }
     }
 
-    /** So that the caller goes to another member at once. */
+    /** So that the caller goes to another member, or does without, at once. */
     private void refuseIfStalled() throws NoLeaderException {
-        if (keeper.isStalled() && peers().size() > 1) {
+        if (keeper.isStalled()) {
             throw noMajority(new IOException("the log is stalled"));
         }
     }

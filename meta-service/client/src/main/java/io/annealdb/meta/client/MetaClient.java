@@ -47,6 +47,9 @@ public final class MetaClient implements MetaService {
     /** Longer than a new member takes to catch up, and its leader to answer another one. */
     private static final Duration CHANGE_OF_MEMBERS = Duration.ofSeconds(90);
 
+    /** For a status that would be better than one that has come already. */
+    private static final Duration SECOND_OPINION = Duration.ofSeconds(2);
+
     private static final Duration HEARTBEAT = Duration.ofMillis(900);
 
     private final Channels channels;
@@ -167,7 +170,28 @@ public final class MetaClient implements MetaService {
                 status.getImage().getMetaNodesList().stream()
                         .map(MetaNodeProto::getOperatorAddress)
                         .toList());
-        return status;
+        return status.getLeader().isEmpty() ? statusWithLeader().orElse(status) : status;
+    }
+
+    /** A meta node that takes no part knows no leader, and no new image, while others may. */
+    private Optional<StatusReply> statusWithLeader() {
+        String asked = addresses.preferred();
+        for (String address : addresses.all()) {
+            if (address.equals(asked)) {
+                continue;
+            }
+            try {
+                StatusReply status =
+                        stub(address, SECOND_OPINION).status(StatusRequest.getDefaultInstance());
+                if (!status.getLeader().isEmpty()) {
+                    addresses.answered(address);
+                    return Optional.of(status);
+                }
+            } catch (StatusRuntimeException away) {
+                continue; // the status names those that do not answer
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

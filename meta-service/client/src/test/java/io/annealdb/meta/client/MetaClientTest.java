@@ -17,6 +17,8 @@ import io.annealdb.proto.MetaGrpc;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.proto.RepairReply;
 import io.annealdb.proto.RepairRequest;
+import io.annealdb.proto.StatusReply;
+import io.annealdb.proto.StatusRequest;
 import io.annealdb.wire.Channels;
 import io.annealdb.wire.Identity;
 import io.annealdb.wire.TransportSecurity;
@@ -69,6 +71,7 @@ class MetaClientTest {
         final String address;
         final AtomicInteger commands = new AtomicInteger();
         volatile Status failing = Status.OK;
+        volatile String leader = "";
 
         FakeMeta() throws IOException {
             server =
@@ -100,6 +103,11 @@ class MetaClientTest {
         public void image(ImageRequest request, StreamObserver<ImageReply> out) {
             out.onNext(ImageReply.getDefaultInstance());
             out.onCompleted();
+        }
+
+        @Override
+        public void status(StatusRequest request, StreamObserver<StatusReply> out) {
+            answer(out, StatusReply.newBuilder().setName(address).setLeader(leader).build());
         }
 
         @Override
@@ -204,5 +212,14 @@ class MetaClientTest {
     @Test
     void anUnknownRepairIsNoFailure() throws Exception {
         assertThat(client.repair(7)).isEmpty();
+    }
+
+    @Test
+    void theStatusIsThatOfAMetaNodeThatKnowsALeaderIfOneDoes() throws Exception {
+        metas.get(1).failing = Status.UNAVAILABLE;
+        assertThat(client.status().getName()).isEqualTo(metas.get(0).address);
+
+        metas.get(2).leader = "meta-3";
+        assertThat(client.status().getLeader()).isEqualTo("meta-3");
     }
 }

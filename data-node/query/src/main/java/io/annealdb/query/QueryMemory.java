@@ -2,6 +2,7 @@ package io.annealdb.query;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -64,23 +65,24 @@ public final class QueryMemory {
     /** For one more query. */
     public Room enter() {
         queries.incrementAndGet();
-        return new Room(null, true, Long.MAX_VALUE);
+        return new Room(null, Optional.of(() -> {}), Long.MAX_VALUE);
     }
 
     /** What a query holds, or a part of one; closed, it gives all of that back. */
     public final class Room implements AutoCloseable {
         private final Room whole;
-        private final boolean spills;
+        private final Optional<Runnable>
+                checkpoint; // of its spill; empty: it has that of the whole
         private final long ownMax;
         private long own;
         private final List<Runnable> releases = new ArrayList<>();
         private Spill spill;
         private boolean closed;
 
-        private Room(Room whole, boolean spills, long ownMax) {
+        private Room(Room whole, Optional<Runnable> checkpoint, long ownMax) {
             this.ownMax = ownMax;
             this.whole = whole;
-            this.spills = spills;
+            this.checkpoint = checkpoint;
         }
 
         /** For a part of what is done here, which ends before the rest. */
@@ -90,12 +92,16 @@ public final class QueryMemory {
 
         /** The same with a bound of its own, so that it leaves room for what follows. */
         public Room part(long ownMax) {
-            return new Room(this, false, ownMax);
+            return new Room(this, Optional.empty(), ownMax);
         }
 
-        /** For one of several statements: what it has written down goes with it. */
-        public Room statement() {
-            return new Room(this, true, Long.MAX_VALUE);
+        /**
+         * For one of several statements: what it has written down goes with it.
+         *
+         * @param checkpoint throws if the statement is to end
+         */
+        public Room statement(Runnable checkpoint) {
+            return new Room(this, Optional.of(checkpoint), Long.MAX_VALUE);
         }
 
         /**
@@ -113,11 +119,16 @@ public final class QueryMemory {
 
         /** Takes what the statement has no room for; the same one in all its parts. */
         public synchronized Spill spill() {
-            if (!spills) {
+            if (checkpoint.isEmpty()) {
                 return whole.spill();
             }
             if (spill == null) {
-                spill = new Spill(folder, Math.max(1, share() / SPILLED_FROM), this::own);
+                spill =
+                        new Spill(
+                                folder,
+                                Math.max(1, share() / SPILLED_FROM),
+                                this::own,
+                                checkpoint.get());
             }
             return spill;
         }

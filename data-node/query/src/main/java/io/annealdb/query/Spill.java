@@ -24,6 +24,7 @@ public final class Spill implements Closeable {
     private final SpillFolder folder;
     private final long bytesInMemory;
     private final LongSupplier held;
+    private final Runnable checkpoint;
     private ByteBuffer buffer;
     private FileChannel file; // null until something is written
     private boolean closed;
@@ -35,6 +36,15 @@ public final class Spill implements Closeable {
      * @param held how much it holds
      */
     public Spill(SpillFolder folder, long bytesInMemory, LongSupplier held) {
+        this(folder, bytesInMemory, held, () -> {});
+    }
+
+    /**
+     * @param checkpoint throws if the statement is to end; run before each read, since a merge from
+     *     disk to disk passes no other
+     */
+    Spill(SpillFolder folder, long bytesInMemory, LongSupplier held, Runnable checkpoint) {
+        this.checkpoint = checkpoint;
         this.folder = folder;
         this.bytesInMemory = folder.path() == null ? Long.MAX_VALUE : bytesInMemory;
         this.held = held;
@@ -162,6 +172,7 @@ public final class Spill implements Closeable {
 
     private void fill(long at, int bytes) {
         checkOpen();
+        checkpoint.run();
         buffer.clear().limit(bytes);
         try {
             while (buffer.hasRemaining()) {

@@ -82,6 +82,24 @@ class QueryMemoryTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void aStatementThatIsToEndReadsNoMoreFromDisk(@TempDir Path folder) {
+        Runnable killed =
+                () -> {
+                    throw new QueryException("query interrupted");
+                };
+        try (QueryMemory.Room query =
+                        new QueryMemory(1_000, 500, new SpillFolder(folder, 0)).enter();
+                QueryMemory.Room statement = query.statement(killed)) {
+            Spill spill = statement.part().spill();
+            long at = spill.append(new byte[3], 3);
+            assertThatThrownBy(() -> spill.read(at, 3)).hasMessage("query interrupted");
+
+            Spill answer = query.spill(); // holds the error for the client
+            assertThat(answer.read(answer.append(new byte[] {7}, 1), 1)).containsExactly(7);
+        }
+    }
+
     /** Whatever a statement gathers for each series, or each point. */
     @ParameterizedTest
     @ValueSource(

@@ -36,7 +36,7 @@ final class ShardReadings {
         this.named = named;
         this.request = request;
         this.query = query;
-        this.room = query.room().statement();
+        this.room = query.room().statement(query::check);
     }
 
     ReadMode mode() {

@@ -3,6 +3,7 @@ package io.annealdb.data.local;
 import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.ColumnStream;
+import io.annealdb.data.peer.MissingCopyException;
 import io.annealdb.data.peer.NotOwnerException;
 import io.annealdb.data.peer.RefusedException;
 import io.annealdb.data.peer.ShardReads;
@@ -211,12 +212,15 @@ public final class LocalReads implements ShardReads {
         if (read instanceof Closeable pins) {
             pins.close();
         }
-        throw notWhole(shard.spec().id(), shard.trouble());
+        throw notWhole(shard, shard.trouble());
     }
 
-    private RefusedException notWhole(ShardId id, String trouble) {
-        return new RefusedException(
-                "shard " + id + " on node " + self + " is not whole: " + trouble);
+    private RefusedException notWhole(Shard shard, String trouble) {
+        String why =
+                "shard " + shard.spec().id() + " on node " + self + " is not whole: " + trouble;
+        return shard.health() == ShardHealth.MISSING
+                ? new MissingCopyException(why)
+                : new RefusedException(why);
     }
 
     /**
@@ -244,7 +248,7 @@ public final class LocalReads implements ShardReads {
         }
         String trouble = trouble(shard);
         if (!trouble.isEmpty()) {
-            throw notWhole(id, trouble);
+            throw notWhole(shard, trouble);
         }
     }
 

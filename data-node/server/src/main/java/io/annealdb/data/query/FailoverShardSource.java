@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import io.annealdb.data.peer.MissingCopyException;
 import io.annealdb.data.peer.NotOwnerException;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
@@ -15,6 +16,7 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.storage.DamagedException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -46,6 +48,7 @@ final class FailoverShardSource implements ShardSource {
     private final ShardReadings readings;
     private final Executor helpers;
     private final Set<NodeId> failed = new HashSet<>();
+    private final Set<NodeId> missing = new HashSet<>(); // owners that have lost their copies
     private final Set<ResumingScan> scans = new HashSet<>();
     private List<NodeId> owners;
 
@@ -233,6 +236,9 @@ final class FailoverShardSource implements ShardSource {
         NodeId owner = current;
         lastTrouble = "cannot be read whole: " + failure.getMessage();
         failed.add(owner);
+        if (MissingCopyException.is(failure)) {
+            missing.add(owner);
+        }
         current = null;
         batch = null;
         prefetched = null;
@@ -267,6 +273,7 @@ final class FailoverShardSource implements ShardSource {
             // What a copy that is not whole can tell is better than nothing, if it is called so.
             asItIs = true;
             failed.clear();
+            owners = owners.stream().sorted(Comparator.comparing(missing::contains)).toList();
             current = next();
         }
         nobody = current == null;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
+import io.annealdb.data.peer.MissingCopyException;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
@@ -150,6 +151,14 @@ class FailoverShardSourceTest {
                                 SHARD,
                                 "cannot be read whole: shard 7 is damaged; read as it is on node"
                                         + " 1"));
+    }
+
+    @Test
+    void aCopyThatIsDamagedIsReadRatherThanOneThatIsLost() {
+        first.trouble = new MissingCopyException("shard 7 is not whole").getMessage();
+        second.unreachable = true;
+        third.trouble = "shard 7 is damaged";
+        assertThat(settled(source(readings(false))).owner()).isEqualTo(third.node);
     }
 
     @Test

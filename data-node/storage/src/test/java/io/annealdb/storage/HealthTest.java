@@ -178,8 +178,13 @@ class HealthTest {
         String path = fixture.blockFiles().get(0);
         fixture.disk.flipBit(path, 8L * 6 + 3);
         assertThatThrownBy(() -> readAll(fixture.shard)).isInstanceOf(DamagedException.class);
-        assertThat(fixture.shard.root().content().values()).isZero();
-        assertThat(fixture.blockFiles()).as("and nobody had to wait for it").isEmpty();
+        long summed = fixture.shard.root().content().values();
+        assertThat(fixture.blockFiles()).as("and nobody had to wait for it").doesNotContain(path);
+        try (ShardView view = fixture.shard.view()) {
+            assertThat(summed)
+                    .isEqualTo(ShardReads.versions(view).size())
+                    .isLessThan(fixture.model.visible().size());
+        }
     }
 
     @Test

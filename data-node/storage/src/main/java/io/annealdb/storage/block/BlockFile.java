@@ -50,6 +50,16 @@ public final class BlockFile extends PinnedFile {
 
     /** Told what happens to a file. */
     public interface Observer {
+        /** For a file that no shard names: whoever reads damage gets the exception, no more. */
+        Observer NONE =
+                new Observer() {
+                    @Override
+                    public void blockRead() {}
+
+                    @Override
+                    public void damaged(BlockFile file, String why) {}
+                };
+
         void blockRead();
 
         /** A block or section fails its checks; the reader gets a {@link DamagedException}. */
@@ -361,7 +371,8 @@ public final class BlockFile extends PinnedFile {
         }
     }
 
-    DamagedException damaged(String why) {
+    /** Notifies its observer; returns what a reader is to throw. */
+    public DamagedException damaged(String why) {
         observer.damaged(this, why);
         return new DamagedException(path() + ": " + why);
     }

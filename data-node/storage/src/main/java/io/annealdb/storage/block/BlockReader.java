@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.zip.CRC32C;
 
 /**
@@ -142,6 +143,20 @@ public final class BlockReader {
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }
+    }
+
+    /** The blocks that fail their checksums; reads all, and the file's observer is notified. */
+    public BitSet damagedBlocks() {
+        BitSet damaged = new BitSet();
+        for (int block = 0; block < file.blockCount(); block++) {
+            arrays.takeBack();
+            try {
+                decoder(block);
+            } catch (DamagedException e) {
+                damaged.set(block);
+            }
+        }
+        return damaged;
     }
 
     /** Where the bytes at an offset of the file stand in {@link #fetched}. */

@@ -65,15 +65,17 @@ final class FoundFiles {
 
     /**
      * What the manifest does not name is not there: left by a crash it goes, unknown it is kept.
+     *
+     * @param damaged whether the shard is: then a block file may have been on its way to quarantine
      */
-    void sweep(Manifest manifest) throws IOException {
+    void sweep(Manifest manifest, boolean damaged) throws IOException {
         Set<String> named = expected(manifest);
         for (String name : directory.list(dataFolder)) {
             if (named.contains(name)) {
                 continue;
             }
             try {
-                boolean whole = name.endsWith(ShardFiles.SUFFIX) && readable(name);
+                boolean whole = !damaged && name.endsWith(ShardFiles.SUFFIX) && readable(name);
                 if (whole
                         || name.endsWith(".tmp")
                         || SideFiles.is(name)

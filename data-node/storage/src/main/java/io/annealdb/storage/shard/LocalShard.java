@@ -26,6 +26,7 @@ import io.annealdb.storage.shard.read.ShardRoots;
 import io.annealdb.storage.shard.read.SubcellReader;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
+import io.annealdb.storage.shard.write.BlockSalvage;
 import io.annealdb.storage.shard.write.LocalForgetting;
 import io.annealdb.storage.shard.write.LocalIntake;
 import io.annealdb.storage.shard.write.Rewrites;
@@ -61,6 +62,7 @@ public final class LocalShard implements Shard {
         this.settling = new LocalSettling(state, roots, upkeep);
         this.writes = new ShardWrites(state);
         this.subcells = new SubcellReader(state.spec().grid(), state.services());
+        state.watch().salvageWith(new BlockSalvage(state));
     }
 
     @Override

@@ -216,7 +216,7 @@ public final class ShardOpening {
         if (missing || !remaining.equals(manifest) || !damage.isEmpty()) {
             remaining.replace(directory, dataFolder);
         }
-        foundFiles.sweep(remaining);
+        foundFiles.sweep(remaining, known == ShardHealth.DAMAGED);
         FieldTypes types = new FieldTypes(services.fields());
         deletes.deletes().forEach(types::take);
         opened.forEach(types::addAll);

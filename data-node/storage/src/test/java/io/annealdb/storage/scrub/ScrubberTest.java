@@ -95,7 +95,7 @@ class ScrubberTest {
             assertThat(count("damaged")).isEqualTo(1);
             fixture.scheduler.runAll();
             assertThat(fixture.setAside()).hasSize(1);
-            assertThat(fixture.blockFiles()).hasSize(2);
+            assertThat(fixture.blockFiles()).hasSizeBetween(2, 3).doesNotContain(rotten);
         }
     }
 

@@ -7,10 +7,18 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.zip.CRC32C;
 
-/** The files of a snapshot, for a copy. */
+/**
+ * The files of a snapshot, for a copy. One that is read from its first byte to its last is checked
+ * on the way: its receiver would refuse it again and again, and this node never learn why. For one
+ * thread at a time.
+ */
 public final class LocalPins implements PinnedFiles {
     private final Snapshot snapshot;
+    private final CRC32C crc = new CRC32C();
+    private ShardFile summed; // the file whose first bytes are in the checksum; null if none is
+    private long summedBytes;
     private boolean closed;
 
     public LocalPins(Snapshot snapshot) {
@@ -41,10 +49,30 @@ public final class LocalPins implements PinnedFiles {
                 long left = Math.max(0, held.entry().bytes() - offset);
                 byte[] bytes = new byte[(int) Math.min(length, left)];
                 held.file().read(offset, ByteBuffer.wrap(bytes));
+                check(held, offset, bytes);
                 return bytes;
             }
         }
         throw new IOException(file.name() + " is not one of the pinned files");
+    }
+
+    private void check(ShardFile file, long offset, byte[] bytes) {
+        if (offset == 0) {
+            crc.reset();
+            summed = file;
+            summedBytes = 0;
+        }
+        if (file != summed || offset != summedBytes) {
+            return;
+        }
+        crc.update(bytes);
+        summedBytes += bytes.length;
+        if (summedBytes == file.entry().bytes()) {
+            summed = null;
+            if ((int) crc.getValue() != file.entry().crc32c()) {
+                file.file().damaged("it fails its checksum while it is copied");
+            }
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.SeriesMerge;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,7 @@ public final class SeriesReader {
     private final LaneUnions unions = new LaneUnions();
 
     private final LaneColumns columns = new LaneColumns();
+    private BitSet leftOut = new BitSet(0);
 
     /** For a view or a digest. */
     public SeriesReader(Snapshot snapshot) {
@@ -77,6 +79,11 @@ public final class SeriesReader {
         public static Wanted versions(long from, long to) {
             return new Wanted(from, to, true, true);
         }
+    }
+
+    /** For a snapshot of one file: as if it did not have these blocks. */
+    public void leaveOut(BitSet blocks) {
+        leftOut = blocks;
     }
 
     public MergedRows rows() {
@@ -208,8 +215,10 @@ public final class SeriesReader {
         }
     }
 
-    private static boolean within(BlockFile file, int block, Wanted wanted) {
-        return file.minTime(block) <= wanted.to() && wanted.from() <= file.maxTime(block);
+    private boolean within(BlockFile file, int block, Wanted wanted) {
+        return file.minTime(block) <= wanted.to()
+                && wanted.from() <= file.maxTime(block)
+                && !leftOut.get(block);
     }
 
     private boolean mayBeCached(int id, Wanted wanted) {

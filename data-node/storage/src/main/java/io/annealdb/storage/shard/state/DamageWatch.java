@@ -1,11 +1,16 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.block.BlockFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,12 +25,32 @@ public final class DamageWatch implements BlockFile.Observer {
     /** About; it need not be exact. */
     private static final long INDEX_BYTES_PER_SERIES = 12;
 
+    /** A merge gives way within moments; this long only where it waits for the disk. */
+    private static final Duration MERGE_WAIT_MAX = Duration.ofSeconds(10);
+
+    /** Saves what is good of a damaged file. */
+    public interface Salvager {
+        /**
+         * Called under the shard's merging lock.
+         *
+         * @return a file that the manifest does not name yet; none if nothing can be saved
+         * @throws IOException if it is to be tried again
+         */
+        List<ShardFile> salvage(ShardFile damaged) throws IOException;
+    }
+
     private final ShardServices services;
     private final SettlingKeeper keeper;
     private final ShardCondition condition;
     private final ShardFiles files;
     private final ShardFiles.Published switching;
     private final Set<BlockFile> condemned = new HashSet<>();
+    private final Lock merging;
+    private final AtomicInteger waiting = new AtomicInteger(); // for that lock
+    private volatile Salvager salvager =
+            damaged -> {
+                throw new IOException("its shard is being opened");
+            };
     private long blocksRead;
 
     /**
@@ -36,12 +61,24 @@ public final class DamageWatch implements BlockFile.Observer {
             SettlingKeeper keeper,
             ShardCondition condition,
             ShardFiles files,
+            Lock merging,
             ShardFiles.Published switching) {
+        this.merging = merging;
         this.services = services;
         this.keeper = keeper;
         this.condition = condition;
         this.files = files;
         this.switching = switching;
+    }
+
+    /** No file is set aside before this is called. */
+    public void salvageWith(Salvager given) {
+        salvager = given;
+    }
+
+    /** Whether a merge that runs is to give way. */
+    boolean waitsForMerge() {
+        return waiting.get() > 0;
     }
 
     public synchronized long blocksRead() {
@@ -98,25 +135,48 @@ public final class DamageWatch implements BlockFile.Observer {
 
     /**
      * Sets aside what was found broken, if that is still to be done: else its sums would count for
-     * values that nobody can read any more. Not to be called under the shard's lock.
+     * values that nobody can read any more. What is good of it stays. Not to be called under the
+     * shard's lock.
      *
      * @throws DamagedException if the disk does not let us
      */
     public void setAside() {
-        for (BlockFile file : condemned()) {
-            try {
-                keeper.lost();
-                for (ShardFile known : files.files()) {
-                    if (known.file() == file) {
-                        files.setAside(known, switching);
-                    }
+        if (isIdle()) {
+            return;
+        }
+        lockMerging();
+        try {
+            condemned().forEach(this::setAside);
+        } finally {
+            merging.unlock();
+        }
+    }
+
+    private void lockMerging() {
+        waiting.incrementAndGet();
+        try {
+            if (!Uninterruptibles.tryLockUninterruptibly(merging, MERGE_WAIT_MAX)) {
+                throw new DamagedException(
+                        files.folder() + " has a damaged file, and its files are being rewritten");
+            }
+        } finally {
+            waiting.decrementAndGet();
+        }
+    }
+
+    private void setAside(BlockFile file) {
+        try {
+            keeper.lost();
+            for (ShardFile known : files.files()) {
+                if (known.file() == file) {
+                    files.setAside(known, salvager.salvage(known), switching);
                 }
-            } catch (IOException e) {
-                throw new DamagedException(file.path() + " cannot be set aside: " + e.getMessage());
             }
-            synchronized (this) {
-                condemned.remove(file);
-            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new DamagedException(file.path() + " cannot be set aside: " + e.getMessage());
+        }
+        synchronized (this) {
+            condemned.remove(file);
         }
     }
 

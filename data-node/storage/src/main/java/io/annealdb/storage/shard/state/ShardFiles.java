@@ -212,19 +212,35 @@ public final class ShardFiles implements Closeable {
         }
     }
 
-    /** Takes a file out of the manifest and moves it to where an operator can look at it. */
-    synchronized boolean setAside(ShardFile file, Published then) throws IOException {
-        if (!files.contains(file)) {
-            return false;
+    /**
+     * Takes a file out of the manifest and moves it to where an operator can look at it. Its good
+     * blocks are named first: a crash in between must not cost them.
+     *
+     * @param salvaged named in its place
+     */
+    synchronized void setAside(ShardFile file, List<ShardFile> salvaged, Published then)
+            throws IOException {
+        if (salvaged.isEmpty()) {
+            quarantine(file); // the damage may not be noted on disk, and a start would remove it
         }
+        try {
+            change(salvaged, Set.of(file), then);
+        } catch (IOException | RuntimeException e) {
+            abandon(salvaged);
+            throw e;
+        }
+        try {
+            quarantine(file);
+        } finally {
+            file.file().retire(() -> removeBeside(file.file().path()));
+        }
+    }
+
+    private void quarantine(ShardFile file) throws IOException {
         String name = file.entry().name();
         if (directory.exists(folder + "/" + name)) {
-            Quarantine.take(
-                    directory, folder, name); // first: the next start removes what is unnamed
+            Quarantine.take(directory, folder, name);
         }
-        change(List.of(), Set.of(file), then);
-        file.file().retire(() -> removeBeside(file.file().path()));
-        return true;
     }
 
     /**

@@ -86,7 +86,8 @@ public final class ShardState {
                 new JournalShare(
                         services.journal(), spec.id(), services.options().journalBytesMax());
         this.keeper = keeper;
-        this.watch = new DamageWatch(services, keeper, condition, files, this::changeContent);
+        this.watch =
+                new DamageWatch(services, keeper, condition, files, merging, this::changeContent);
         this.highest = deleteLog.kept().highest();
         files.files().forEach(file -> raise(file.file().summary().maxStamp()));
     }
@@ -412,15 +413,26 @@ public final class ShardState {
         return closing;
     }
 
-    /** Ends a merge, however long it would take, when the shard is to be closed. */
-    public void checkNotClosing(long valuesRead, long bytesWritten) throws IOException {
+    /**
+     * Ends a merge, however long it would take, when the shard is to be closed, or a damaged file
+     * of it to be set aside.
+     */
+    public void checkMergeGoesOn(long valuesRead, long bytesWritten) throws IOException {
+        checkNotClosing();
+        if (watch.waitsForMerge()) {
+            throw new IOException(this + " has a damaged file, which is set aside first");
+        }
+    }
+
+    /** For long work, which whoever closes the shard waits for. */
+    public void checkNotClosing() throws IOException {
         if (closing) {
             throw new IOException(this + " is closed");
         }
     }
 
     public RewritePace compactionPace() {
-        return services.owner().compactionPace(this::checkNotClosing);
+        return services.owner().compactionPace(this::checkMergeGoesOn);
     }
 
     /** Under one of the locks: what a closed shard took would be lost with its folder. */

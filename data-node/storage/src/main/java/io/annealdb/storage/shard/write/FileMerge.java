@@ -13,6 +13,7 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -38,7 +39,20 @@ final class FileMerge {
     void write(List<ShardFile> files, KeptDeletes deletes, BlockFileWriter writer)
             throws IOException {
         Snapshot inputs = Snapshot.ofFiles(files, deletes);
-        SeriesReader reader = new SeriesReader(inputs, false);
+        write(inputs, new SeriesReader(inputs, false), writer);
+    }
+
+    /** Writes what one file holds in all but some of its blocks. */
+    void writeWithout(ShardFile file, BitSet blocks, BlockFileWriter writer) throws IOException {
+        Snapshot input = Snapshot.ofFiles(List.of(file), KeptDeletes.NONE);
+        SeriesReader reader = new SeriesReader(input, false);
+        reader.leaveOut(blocks);
+        write(input, reader, writer);
+    }
+
+    private void write(Snapshot inputs, SeriesReader reader, BlockFileWriter writer)
+            throws IOException {
+        List<ShardFile> files = inputs.files();
         RoaringBitmap ids = inputs.ids(); // known to the index from here on
         long heapBytes = MergeGroups.heapBytes(files, services.options());
         services.owner().checkHeap(heapBytes);

@@ -47,7 +47,7 @@ final class FullCompaction {
         this.forgotten = forgotten;
         this.pace =
                 (valuesRead, bytesWritten) -> {
-                    shard.checkNotClosing(valuesRead, bytesWritten);
+                    shard.checkMergeGoesOn(valuesRead, bytesWritten);
                     pace.after(valuesRead, bytesWritten);
                 };
     }

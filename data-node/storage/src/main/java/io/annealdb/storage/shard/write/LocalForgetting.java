@@ -30,17 +30,6 @@ public final class LocalForgetting implements Forgetting {
     /** Of a witness; what is more is merged into one, since each that is open takes memory. */
     private static final int FILES_MAX = 64;
 
-    private static final BlockFile.Observer BROKEN =
-            new BlockFile.Observer() {
-                @Override
-                public void blockRead() {}
-
-                @Override
-                public void damaged(BlockFile file, String why) {
-                    // the reader gets its exception, and nothing is forgotten
-                }
-            };
-
     private final ShardState shard;
     private final Rewrites rewrites;
     private final Directory directory;
@@ -87,7 +76,7 @@ public final class LocalForgetting implements Forgetting {
 
     private void mergeInto(List<ShardFile> files) throws IOException {
         FileMerge merge =
-                new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkNotClosing);
+                new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkMergeGoesOn);
         ShardFile merged = file(writer -> merge.write(files, KeptDeletes.NONE, writer));
         files.forEach(this::remove);
         files.clear();
@@ -108,7 +97,11 @@ public final class LocalForgetting implements Forgetting {
             written = writer.finish();
         }
         return new ShardFile(
-                BlockFile.openStored(directory, path, BROKEN, shard.services().index().numbering()),
+                BlockFile.openStored(
+                        directory,
+                        path,
+                        BlockFile.Observer.NONE,
+                        shard.services().index().numbering()),
                 new Manifest.Entry(name, written.bytes(), written.crc32c(), 0));
     }
 

@@ -43,8 +43,13 @@ public final class BlockSalvage implements DamageWatch.Salvager {
             } finally {
                 file.retire(() -> {});
             }
-        } catch (DamagedException
-                | MalformedException
+        } catch (DamagedException e) {
+            if (!e.getMessage().contains(damaged.file().path())) {
+                throw new IOException(
+                        e.getMessage(), e); // of a series file, which a start replaces
+            }
+            return nothing(damaged, e.getMessage());
+        } catch (MalformedException
                 | TooNewException
                 | NoSuchFileException
                 | FileNotFoundException e) {

@@ -71,8 +71,10 @@ public final class QueryMemory {
     /** What a query holds, or a part of one; closed, it gives all of that back. */
     public final class Room implements AutoCloseable {
         private final Room whole;
-        private final Optional<Runnable>
-                checkpoint; // of its spill; empty: it has that of the whole
+
+        /** For its own spill; empty if it uses that of the whole. */
+        private final Optional<Runnable> checkpoint;
+
         private final long ownMax;
         private long own;
         private final List<Runnable> releases = new ArrayList<>();

@@ -19,7 +19,7 @@ public final class OwnDisk {
     /** A disk that is merely busy takes less for one call. */
     private static final long CALL_MILLIS_MAX = Duration.ofSeconds(5).toMillis();
 
-    /** Longer than the fsync of a whole shard's copy: it is no use to wait for it any more. */
+    /** Leaves time for the fsync of a large file on a slow disk, which a repair causes itself. */
     private static final Duration UNRESPONSIVE_AFTER = Duration.ofSeconds(15);
 
     /** A failure says nothing of a disk that has not been written to for so long. */

@@ -20,15 +20,6 @@ import java.util.stream.Collectors;
 
 /** Reads every block of a file, past those that are bad. */
 final class BlockFileInspection {
-    private static final BlockFile.Observer SILENT =
-            new BlockFile.Observer() {
-                @Override
-                public void blockRead() {}
-
-                @Override
-                public void damaged(BlockFile file, String why) {}
-            };
-
     /** Of no shard, so that sums which cannot be computed are not compared. */
     private static final GridGeometry NO_GRID =
             new GridGeometry(TimeRange.ALL, new HashKey(0x6E6F, 0x6E65));
@@ -46,7 +37,7 @@ final class BlockFileInspection {
         int[] series = new int[1];
         BlockFile file;
         try {
-            file = BlockFile.open(directory, path, SILENT, key -> series[0]++);
+            file = BlockFile.open(directory, path, BlockFile.Observer.NONE, key -> series[0]++);
         } catch (DamagedException e) {
             findings.damaged(
                     "the footer cannot be read, so no block can be found: " + e.getMessage());

@@ -20,14 +20,6 @@ import org.roaringbitmap.RoaringBitmap;
 /** Series are found by their numbers, however those are spread. */
 class BlockIndexTest {
     private static final int SERIES = 300;
-    private static final BlockFile.Observer SILENT =
-            new BlockFile.Observer() {
-                @Override
-                public void blockRead() {}
-
-                @Override
-                public void damaged(BlockFile file, String why) {}
-            };
 
     private static Fixture stored() throws IOException {
         Rows.Builder rows = Rows.builder();
@@ -62,7 +54,8 @@ class BlockIndexTest {
         int[] ids = new int[SERIES];
         placeOf.forEach((id, place) -> ids[place] = id);
         BlockFile file =
-                BlockFile.openWritten(fixture.disk, fixture.blockFiles().get(0), SILENT, ids);
+                BlockFile.openWritten(
+                        fixture.disk, fixture.blockFiles().get(0), BlockFile.Observer.NONE, ids);
         SeriesFinder finder = file.finder();
         int[] others =
                 IntStream.concat(
@@ -83,7 +76,8 @@ class BlockIndexTest {
         Fixture fixture = stored();
         int[] ids = new Random(step).ints(0, 1_000_000).distinct().limit(SERIES).toArray();
         BlockFile file =
-                BlockFile.openWritten(fixture.disk, fixture.blockFiles().get(0), SILENT, ids);
+                BlockFile.openWritten(
+                        fixture.disk, fixture.blockFiles().get(0), BlockFile.Observer.NONE, ids);
         RoaringBitmap asked = RoaringBitmap.bitmapOf(2_000_000);
         IntStream.range(0, SERIES)
                 .filter(place -> place % step == 0)

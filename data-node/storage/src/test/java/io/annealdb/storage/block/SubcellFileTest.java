@@ -20,15 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SubcellFileTest {
     private static final int SERIES = 3_000;
 
-    private static final BlockFile.Observer SILENT =
-            new BlockFile.Observer() {
-                @Override
-                public void blockRead() {}
-
-                @Override
-                public void damaged(BlockFile file, String why) {}
-            };
-
     private final Fixture fixture;
     private final BlockFile file;
     private final String path;
@@ -39,7 +30,7 @@ class SubcellFileTest {
         fixture.store(40);
         fixture.shard.flush();
         String block = fixture.blockFiles().get(0);
-        file = BlockFile.open(fixture.disk, block, SILENT, SeriesKey::hashCode);
+        file = BlockFile.open(fixture.disk, block, BlockFile.Observer.NONE, SeriesKey::hashCode);
         path = SideFiles.path(block, SubcellFile.SUFFIX);
     }
 

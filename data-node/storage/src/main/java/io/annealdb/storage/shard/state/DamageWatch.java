@@ -25,7 +25,7 @@ public final class DamageWatch implements BlockFile.Observer {
     /** About; it need not be exact. */
     private static final long INDEX_BYTES_PER_SERIES = 12;
 
-    /** A merge gives way within moments; this long only where it waits for the disk. */
+    /** A merge gives way within moments; the salvage of a large file by another thread does not. */
     private static final Duration MERGE_WAIT_MAX = Duration.ofSeconds(10);
 
     /** Saves what is good of a damaged file. */

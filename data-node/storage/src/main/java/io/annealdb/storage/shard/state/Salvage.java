@@ -11,15 +11,6 @@ import java.util.zip.CRC32C;
 public final class Salvage {
     private static final int CHUNK_BYTES = 1 << 20;
 
-    private static final BlockFile.Observer SILENT =
-            new BlockFile.Observer() {
-                @Override
-                public void blockRead() {}
-
-                @Override
-                public void damaged(BlockFile file, String why) {}
-            };
-
     private Salvage() {}
 
     /** What a manifest would say of a file as it is. */
@@ -41,7 +32,8 @@ public final class Salvage {
     public static boolean isWhole(Directory directory, String path) throws IOException {
         int[] ids = new int[1];
         try {
-            BlockFile.open(directory, path, SILENT, key -> ids[0]++).retire(() -> {});
+            BlockFile.open(directory, path, BlockFile.Observer.NONE, key -> ids[0]++)
+                    .retire(() -> {});
             return true;
         } catch (DamagedException e) {
             return false;

@@ -418,14 +418,14 @@ public final class ShardState {
      * of it to be set aside.
      */
     public void checkMergeGoesOn(long valuesRead, long bytesWritten) throws IOException {
-        checkNotClosing();
+        checkNotClosing(valuesRead, bytesWritten);
         if (watch.waitsForMerge()) {
             throw new IOException(this + " has a damaged file, which is set aside first");
         }
     }
 
     /** For long work, which whoever closes the shard waits for. */
-    public void checkNotClosing() throws IOException {
+    public void checkNotClosing(long valuesRead, long bytesWritten) throws IOException {
         if (closing) {
             throw new IOException(this + " is closed");
         }

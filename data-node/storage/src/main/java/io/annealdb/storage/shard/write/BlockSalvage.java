@@ -45,8 +45,8 @@ public final class BlockSalvage implements DamageWatch.Salvager {
             }
         } catch (DamagedException e) {
             if (!e.getMessage().contains(damaged.file().path())) {
-                throw new IOException(
-                        e.getMessage(), e); // of a series file, which a start replaces
+                // Of a series file, which the next start replaces.
+                throw new IOException(e.getMessage(), e);
             }
             return nothing(damaged, e.getMessage());
         } catch (MalformedException
@@ -76,10 +76,7 @@ public final class BlockSalvage implements DamageWatch.Salvager {
         BitSet bad = new BlockReader(file, false, ColumnArrays.usedAgain()).damagedBlocks();
         List<ShardFile> written;
         try (FileOutput output = new FileOutput(shard)) {
-            new FileMerge(
-                            shard.services(),
-                            ForgottenValues.NONE,
-                            (values, bytes) -> shard.checkNotClosing())
+            new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkNotClosing)
                     .writeWithout(damaged, bad, output.writer());
             written = output.finish(damaged.entry().deletesApplied());
         }

@@ -76,7 +76,7 @@ public final class LocalForgetting implements Forgetting {
 
     private void mergeInto(List<ShardFile> files) throws IOException {
         FileMerge merge =
-                new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkMergeGoesOn);
+                new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkNotClosing);
         ShardFile merged = file(writer -> merge.write(files, KeptDeletes.NONE, writer));
         files.forEach(this::remove);
         files.clear();

@@ -11,6 +11,7 @@ import io.annealdb.storage.block.BlockFileScrub;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -61,7 +62,8 @@ final class BlockFileInspection {
                 if (scrub.step(1) == 0) {
                     return;
                 }
-            } catch (DamagedException e) {
+            } catch (DamagedException | UncheckedIOException failure) {
+                DamagedException e = asDamage(failure);
                 Optional<BadBlock> bad = scrub.passOver(e);
                 bad.ifPresent(findings::damaged);
                 if (bad.isEmpty()) {
@@ -70,6 +72,13 @@ final class BlockFileInspection {
                 }
             }
         }
+    }
+
+    /** Nothing is set aside here, so a read that fails need not be told from a bad sector. */
+    private static DamagedException asDamage(RuntimeException failure) {
+        return failure instanceof DamagedException damage
+                ? damage
+                : new DamagedException("it cannot be read: " + failure.getCause().getMessage());
     }
 
     private static void describe(BlockFile file, int series, Findings findings) {

@@ -52,7 +52,7 @@ class BoundedIntakeTest {
 
                     @Override
                     public ReplicaReply delete(ShardDelete delete) {
-                        throw new UnsupportedOperationException();
+                        return ReplicaReply.Stored.ALL;
                     }
                 };
         return new BoundedIntake(own, new OwnDisk(() -> Instant.EPOCH), bytesMax);
@@ -68,6 +68,8 @@ class BoundedIntakeTest {
                         assertThatThrownBy(() -> intake.write(WRITE))
                                 .isInstanceOf(RefusedException.class)
                                 .hasMessageContaining("wait for its disk");
+                        assertThatThrownBy(() -> intake.delete(null))
+                                .isInstanceOf(RefusedException.class);
                         assertThat(intake.write(List.of(WRITE, WRITE)))
                                 .hasSize(2)
                                 .allMatch(reply -> reply.isCompletedExceptionally());

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
@@ -30,7 +31,7 @@ public record Aggregation(
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
     /** Bound the points of a group, which are sent in one message. */
-    private static final int POINTS_A_BUCKET_MAX = 256;
+    private static final int POINTS_A_BUCKET_MAX = PartialAggregate.HELD_POINTS_MAX;
 
     private static final long POINTS_MAX = 100_000;
 

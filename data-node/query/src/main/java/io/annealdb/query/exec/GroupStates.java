@@ -18,7 +18,6 @@ import io.annealdb.query.plan.Times;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -37,10 +36,6 @@ final class GroupStates {
 
     /** What a state that keeps values or points takes for a bucket, beside these. */
     private static final int KEEPER_BYTES = 250;
-
-    /** Of several points of a bucket; as in InfluxDB also where buckets go back in time. */
-    private static final Comparator<PartialAggregate.Result> BY_TIME =
-            Comparator.comparingLong(PartialAggregate.Result::time);
 
     private final Aggregation what;
     private final Buckets buckets;
@@ -293,8 +288,8 @@ final class GroupStates {
     }
 
     /**
-     * The results of an aggregate in a group, in the order of the answer, before filling; none for
-     * no column.
+     * The results in a group of an aggregate with at most one a bucket, in the order of the answer,
+     * before filling; none for no column.
      *
      * @param alone whether the statement has no other call
      */
@@ -304,14 +299,10 @@ final class GroupStates {
         if (states.get(call) == null) {
             return List.of();
         }
-        boolean ownTime = alone && times.interval() == 0 && spec.selects() || spec.keepsTimes();
+        boolean ownTime = alone && times.interval() == 0 && spec.selects();
         List<CallPoint> out = new ArrayList<>();
         for (int slot : buckets.inOrder(group)) {
-            List<PartialAggregate.Result> results = states.get(call).results(slot);
-            if (spec.keepsTimes()) {
-                results = results.stream().sorted(BY_TIME).toList();
-            }
-            for (PartialAggregate.Result result : results) {
+            for (PartialAggregate.Result result : states.get(call).results(slot)) {
                 long time = ownTime ? result.time() : shownStart(buckets.start(slot));
                 out.add(new CallPoint(time, result.value(), result.beside()));
             }
@@ -319,7 +310,7 @@ final class GroupStates {
         return out;
     }
 
-    /** The same of a call that lists values: one by one, as there may be very many. */
+    /** The same of a call with several results a bucket: one by one, as there may be very many. */
     Iterator<CallPoint> eachPoint(int group, Aggregate spec) {
         PartialAggregate state = states.get(indexOf(spec));
         if (state == null) {
@@ -332,7 +323,11 @@ final class GroupStates {
                             long time = shownStart(buckets.start(slot));
                             return Iterators.transform(
                                     state.each(slot),
-                                    result -> new CallPoint(time, result.value(), null));
+                                    result ->
+                                            new CallPoint(
+                                                    spec.keepsTimes() ? result.time() : time,
+                                                    result.value(),
+                                                    result.beside()));
                         }));
     }
 

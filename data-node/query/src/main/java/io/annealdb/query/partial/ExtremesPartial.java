@@ -1,17 +1,20 @@
 package io.annealdb.query.partial;
 
+import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.query.Spill;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -22,13 +25,20 @@ import java.util.stream.Stream;
  * The points that top() or bottom() picks, the earlier of equal ones. With tags, at most one point
  * of each combination of their values; of equal points then that of the first combination.
  */
-final class ExtremesPartial implements PartialAggregate {
+final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
     /**
      * @param series null unless keys break ties
      * @param place which of equal points came first; given when it is taken
+     * @param tags the values of the call's tags
      */
-    private record Point(
-            Object value, double number, long time, SeriesKey series, long place, Object[] beside) {
+    record Point(
+            Object value,
+            double number,
+            long time,
+            SeriesKey series,
+            long place,
+            Object[] beside,
+            List<String> tags) {
         long heapBytes() {
             return POINT_BYTES
                     + Values.heapBytes(value)
@@ -38,7 +48,7 @@ final class ExtremesPartial implements PartialAggregate {
     }
 
     /** A point, and its place in a queue. */
-    private static final int POINT_BYTES = 56;
+    private static final int POINT_BYTES = 64;
 
     /** A queue, and its entry in a map by tags. */
     private static final int QUEUE_BYTES = 250;
@@ -58,13 +68,11 @@ final class ExtremesPartial implements PartialAggregate {
     private final Comparator<Point> worstFirst;
     private final List<Map<List<String>, Queue<Point>>> picked = new ArrayList<>();
 
-    /** Of slots that were pruned: the last point of the result at that time. */
-    private final Map<Integer, Point> floors = new HashMap<>();
-
     private long places;
     private long valueBytes;
 
     ExtremesPartial(Aggregate call, PickedRow beside) {
+        super((int) call.parameter());
         this.call = call;
         this.top = call.function().equals("top");
         this.count = call.per().isEmpty() ? (int) call.parameter() : 1;
@@ -85,7 +93,7 @@ final class ExtremesPartial implements PartialAggregate {
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         Column column = run.columns()[columnIndex];
-        Point floor = floors.get(slot);
+        Point floor = floor(slot);
         if (floor != null && !anyMayBeat(column, from, to, floor)) {
             return;
         }
@@ -94,10 +102,15 @@ final class ExtremesPartial implements PartialAggregate {
         Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
         SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
         for (int row = from; row < to; row++) {
-            if (column.has(row) && (here.size() < count || mayBeat(column, row, here.element()))) {
+            Point worst = here.size() < count ? floor : here.element();
+            if (column.has(row) && (worst == null || mayBeat(column, row, worst))) {
                 Object value = Values.of(column, row);
                 double number = ((Number) value).doubleValue();
-                take(here, new Point(value, number, run.times()[row], series, 0, null), run, row);
+                take(
+                        here,
+                        new Point(value, number, run.times()[row], series, 0, null, tags),
+                        run,
+                        row);
             }
         }
         prune(slot);
@@ -133,8 +146,7 @@ final class ExtremesPartial implements PartialAggregate {
             picked.set(slot, best);
             valueBytes -= heapBytes(all) - heapBytes(best);
             if (best.size() == call.parameter()) {
-                floors.put(
-                        slot, best.values().stream().map(Queue::element).max(better).orElseThrow());
+                floor(slot, best.values().stream().map(Queue::element).max(better).orElseThrow());
             }
         }
     }
@@ -158,13 +170,29 @@ final class ExtremesPartial implements PartialAggregate {
     }
 
     @Override
-    public long pickedBytes() {
+    long bestHeldBytes() {
         return valueBytes;
     }
 
     @Override
-    public long pickedBytes(int slot) {
-        return slot >= picked.size() ? 0 : pointBytes(picked.get(slot));
+    int slots() {
+        return picked.size();
+    }
+
+    @Override
+    List<Point> held(int slot) {
+        return at(slot).values().stream().flatMap(this::bestFirst).toList();
+    }
+
+    @Override
+    long heldBytes(int slot) {
+        return heapBytes(at(slot));
+    }
+
+    @Override
+    void forgetHeld(int slot) {
+        valueBytes -= heldBytes(slot);
+        picked.set(slot, new HashMap<>());
     }
 
     private void take(Queue<Point> here, Point point, SeriesColumns run, int row) {
@@ -181,7 +209,8 @@ final class ExtremesPartial implements PartialAggregate {
                         point.time(),
                         point.series(),
                         places++,
-                        others);
+                        others,
+                        point.tags());
         here.add(taken);
         valueBytes += taken.heapBytes();
         if (here.size() > count) {
@@ -201,7 +230,7 @@ final class ExtremesPartial implements PartialAggregate {
     }
 
     @Override
-    public void save(int slot, ByteWriter out) {
+    void saveHeld(int slot, ByteWriter out) {
         write(at(slot), out);
     }
 
@@ -233,21 +262,60 @@ final class ExtremesPartial implements PartialAggregate {
                 (tags, points) -> {
                     tags.forEach(out::writeText);
                     out.writeUnsigned(points.size());
-                    bestFirst(points)
-                            .forEach(
-                                    point -> {
-                                        Values.write(point.value(), out);
-                                        out.writeLong(point.time());
-                                        if (point.series() != null) {
-                                            out.writeBlock(point.series().bytes());
-                                        }
-                                        Values.write(point.beside(), out);
-                                    });
+                    bestFirst(points).forEach(point -> write(point, out));
                 });
     }
 
+    private static void write(Point point, ByteWriter out) {
+        Values.write(point.value(), out);
+        out.writeLong(point.time());
+        if (point.series() != null) {
+            out.writeBlock(point.series().bytes());
+        }
+        Values.write(point.beside(), out);
+    }
+
+    private List<String> readTags(ByteReader in) {
+        return call.per().isEmpty()
+                ? List.of()
+                : call.per().stream().map(tag -> in.readText()).toList();
+    }
+
+    private Point read(ByteReader in, List<String> tags) {
+        Object value = Values.read(in);
+        double number = ((Number) value).doubleValue();
+        long time = in.readLong();
+        SeriesKey series = beside.breaksTiesByKey() ? in.readSeries() : null;
+        return new Point(value, number, time, series, 0, (Object[]) Values.read(in), tags);
+    }
+
     @Override
-    public void load(int slot, ByteReader in, Spill spill) {
+    RecordForm<Point> form() {
+        return new RecordForm<>() {
+            @Override
+            public void write(Point point, ByteWriter out) {
+                point.tags().forEach(out::writeText);
+                ExtremesPartial.write(point, out);
+            }
+
+            @Override
+            public Point read(ByteReader in) {
+                return ExtremesPartial.this.read(in, readTags(in));
+            }
+
+            @Override
+            public long heapBytes(Point point) {
+                long bytes = point.heapBytes();
+                for (String tag : point.tags()) {
+                    bytes += Values.heapBytes(tag);
+                }
+                return bytes;
+            }
+        };
+    }
+
+    @Override
+    void loadHeld(int slot, ByteReader in) {
         receive(slot, in);
     }
 
@@ -255,21 +323,17 @@ final class ExtremesPartial implements PartialAggregate {
     public void receive(int slot, ByteReader in) {
         Map<List<String>, Queue<Point>> here = at(slot);
         for (int left = in.readCount(in.remaining(), "queues"); left > 0; left--) {
-            List<String> tags = call.per().stream().map(tag -> in.readText()).toList();
+            List<String> tags = readTags(in);
             Queue<Point> points = here.computeIfAbsent(tags, this::none);
             for (int more = in.readCount(in.remaining(), "points"); more > 0; more--) {
-                Object value = Values.read(in);
-                double number = ((Number) value).doubleValue();
-                long time = in.readLong();
-                SeriesKey series = beside.breaksTiesByKey() ? in.readSeries() : null;
-                Point point = new Point(value, number, time, series, 0, null);
-                insert(points, point, (Object[]) Values.read(in));
+                Point point = read(in, tags);
+                insert(points, point, point.beside());
             }
         }
     }
 
     @Override
-    public void merge(int slot, PartialAggregate other, int otherSlot) {
+    void mergeHeld(int slot, PartialAggregate other, int otherSlot) {
         List<Map<List<String>, Queue<Point>>> theirs = ((ExtremesPartial) other).picked;
         if (otherSlot < theirs.size()) {
             theirs.get(otherSlot)
@@ -284,13 +348,42 @@ final class ExtremesPartial implements PartialAggregate {
     }
 
     @Override
-    public List<Result> results(int slot) {
-        if (slot >= picked.size()) {
-            return List.of();
+    List<Point> bestHeld(int slot) {
+        return bestQueues(slot).flatMap(queue -> bestFirst(queue.getValue())).toList();
+    }
+
+    @Override
+    Iterator<Point> ranked(Iterator<Point> candidates, RecordSort<Point> sort) {
+        if (call.per().isEmpty()) {
+            return sort.sorted(candidates, better);
         }
-        return bestQueues(slot)
-                .flatMap(queue -> bestFirst(queue.getValue()))
-                .map(point -> new Result(point.value(), point.time(), point.beside()))
-                .toList();
+        Comparator<Point> byTags = Comparator.comparing(Point::tags, BY_TAGS);
+        PeekingIterator<Point> all =
+                Iterators.peekingIterator(sort.sorted(candidates, byTags.thenComparing(better)));
+        Iterator<Point> bestOfEach =
+                new AbstractIterator<>() {
+                    @Override
+                    protected Point computeNext() {
+                        if (!all.hasNext()) {
+                            return endOfData();
+                        }
+                        Point best = all.next();
+                        while (all.hasNext() && all.peek().tags().equals(best.tags())) {
+                            all.next();
+                        }
+                        return best;
+                    }
+                };
+        return sort.sorted(bestOfEach, byValueAndTime);
+    }
+
+    @Override
+    long timeOf(Point point) {
+        return point.time();
+    }
+
+    @Override
+    Result resultOf(Point point) {
+        return new Result(point.value(), point.time(), point.beside());
     }
 }

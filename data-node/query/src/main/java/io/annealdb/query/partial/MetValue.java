@@ -23,6 +23,28 @@ record MetValue(long number, byte[] text, long count, long first, long last) {
     static final Comparator<MetValue> BY_TIME =
             Comparator.comparingLong(MetValue::first).thenComparing(BY_VALUE);
 
+    /** A value and its place in a list. */
+    private static final int BYTES = 64;
+
+    static final RecordForm<MetValue> FORM =
+            new RecordForm<>() {
+                @Override
+                public void write(MetValue value, ByteWriter out) {
+                    value.write(out);
+                }
+
+                @Override
+                public MetValue read(ByteReader in) {
+                    return MetValue.read(in);
+                }
+
+                @Override
+                public long heapBytes(MetValue value) {
+                    return BYTES
+                            + (value.text == null ? 0 : MetValues.TEXT_BYTES + value.text.length);
+                }
+            };
+
     private static int compareValue(MetValue a, MetValue b) {
         return a.text == null
                 ? Long.compare(a.number, b.number)

@@ -8,12 +8,10 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,10 +28,7 @@ final class MetValues {
     private static final int COUNTED_BYTES = ENTRY_BYTES + 24;
 
     /** An array of bytes, beside these. */
-    private static final int TEXT_BYTES = 20;
-
-    /** An entry as it is while its slot is sorted. */
-    private static final int SORTED_BYTES = 64;
+    static final int TEXT_BYTES = 20;
 
     private final FieldType type;
     private final boolean ascending;
@@ -263,22 +258,8 @@ final class MetValues {
         if (runs == null) {
             return held(slot, MetValue.BY_TIME);
         }
-        MetRuns sorted = new MetRuns(runs.spill(), MetValue.BY_TIME, ascending);
-        List<MetValue> some = new ArrayList<>();
-        long bytes = 0;
-        for (Iterator<MetValue> all = byValue(slot); all.hasNext(); ) {
-            MetValue next = all.next();
-            some.add(next);
-            bytes += SORTED_BYTES + (next.text() == null ? 0 : TEXT_BYTES + next.text().length);
-            if (bytes > runs.spill().bytesInMemory()) {
-                some.sort(MetValue.BY_TIME);
-                sorted.add(some.iterator());
-                some.clear();
-                bytes = 0;
-            }
-        }
-        some.sort(MetValue.BY_TIME);
-        return sorted.merged(some.iterator());
+        return new RecordSort<>(MetValue.FORM, runs.spill())
+                .sorted(byValue(slot), MetValue.BY_TIME);
     }
 
     /** How many there are in a slot. */

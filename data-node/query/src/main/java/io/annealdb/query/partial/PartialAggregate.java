@@ -16,6 +16,9 @@ import java.util.List;
  * the order: so parts may be computed where the data lies.
  */
 public interface PartialAggregate {
+    /** A call that picks up to so many points of a bucket has all of them in memory. */
+    int HELD_POINTS_MAX = 256;
+
     /**
      * Takes rows in; rows without a value in the column are passed over.
      *

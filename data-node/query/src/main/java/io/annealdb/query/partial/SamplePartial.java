@@ -4,24 +4,23 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.query.Spill;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 
 /**
  * Some of the points of a bucket, each equally likely. A point's chance comes from the point: so
  * that parts merge, and the same points are drawn from the same data.
  */
-final class SamplePartial implements PartialAggregate {
+final class SamplePartial extends PickingPartial<SamplePartial.Drawn> {
     /** A point, and its place in a list. */
     private static final int POINT_BYTES = 48;
 
     /** Beyond twice those that are wanted, so many points are not worth a sort. */
     private static final int SPARE_POINTS = 8;
 
-    private record Drawn(long lot, Object value, long time, Object[] beside) {
+    record Drawn(long lot, Object value, long time, Object[] beside) {
         long heapBytes() {
             return POINT_BYTES + Values.heapBytes(value) + Values.heapBytes(beside);
         }
@@ -30,16 +29,37 @@ final class SamplePartial implements PartialAggregate {
     private static final Comparator<Drawn> BY_LOT =
             Comparator.comparingLong(Drawn::lot).thenComparingLong(Drawn::time);
 
+    private static final RecordForm<Drawn> FORM =
+            new RecordForm<>() {
+                @Override
+                public void write(Drawn point, ByteWriter out) {
+                    out.writeLong(point.lot());
+                    out.writeLong(point.time());
+                    Values.write(point.value(), out);
+                    Values.write(point.beside(), out);
+                }
+
+                @Override
+                public Drawn read(ByteReader in) {
+                    long lot = in.readLong();
+                    long time = in.readLong();
+                    return new Drawn(lot, Values.read(in), time, (Object[]) Values.read(in));
+                }
+
+                @Override
+                public long heapBytes(Drawn point) {
+                    return point.heapBytes();
+                }
+            };
+
     private final int size;
     private final PickedRow beside;
     private final List<List<Drawn>> drawn = new ArrayList<>();
 
-    /** The slots whose lists begin with enough points, by their lots: no higher lot is drawn. */
-    private final BitSet full = new BitSet();
-
     private long valueBytes;
 
     SamplePartial(int size, PickedRow beside) {
+        super(size);
         this.size = size;
         this.beside = beside;
     }
@@ -49,14 +69,15 @@ final class SamplePartial implements PartialAggregate {
         Column column = run.columns()[columnIndex];
         List<Drawn> here = at(slot);
         long series = run.series().hashCode();
+        Drawn floor = floor(slot);
         for (int row = from; row < to; row++) {
             long time = run.times()[row];
             long lot = lot(time, series);
-            if (column.has(row) && !(full.get(slot) && lot > here.get(size - 1).lot())) {
+            if (column.has(row) && (floor == null || lot <= floor.lot())) {
                 Drawn point = new Drawn(lot, Values.of(column, row), time, beside.at(run, row));
                 here.add(point);
                 valueBytes += point.heapBytes();
-                shrink(slot);
+                floor = shrink(slot) ? floor(slot) : floor;
             }
         }
     }
@@ -66,9 +87,8 @@ final class SamplePartial implements PartialAggregate {
         return valueBytes;
     }
 
-    /** Of those that are drawn at the end. */
     @Override
-    public long pickedBytes() {
+    long bestHeldBytes() {
         long points = 0;
         long left = 0;
         for (List<Drawn> here : drawn) {
@@ -79,10 +99,29 @@ final class SamplePartial implements PartialAggregate {
     }
 
     @Override
-    public long pickedBytes(int slot) {
-        return slot >= drawn.size()
-                ? 0
-                : heapBytes(drawn.get(slot).subList(0, Math.min(size, drawn.get(slot).size())));
+    RecordForm<Drawn> form() {
+        return FORM;
+    }
+
+    @Override
+    int slots() {
+        return drawn.size();
+    }
+
+    @Override
+    List<Drawn> held(int slot) {
+        return at(slot);
+    }
+
+    @Override
+    long heldBytes(int slot) {
+        return heapBytes(at(slot));
+    }
+
+    @Override
+    void forgetHeld(int slot) {
+        valueBytes -= heldBytes(slot);
+        drawn.set(slot, new ArrayList<>());
     }
 
     private static long heapBytes(List<Drawn> points) {
@@ -96,13 +135,15 @@ final class SamplePartial implements PartialAggregate {
         return mixed ^ mixed >>> 31;
     }
 
-    /** Lets go of what cannot be drawn any more, now and then. */
-    private void shrink(int slot) {
+    /** Drops what cannot be drawn any more, if that is much; returns whether it was. */
+    private boolean shrink(int slot) {
         List<Drawn> here = drawn.get(slot);
-        if (here.size() > 2L * size + SPARE_POINTS) {
-            keepBest(here);
-            full.set(slot);
+        if (here.size() <= 2L * size + SPARE_POINTS) {
+            return false;
         }
+        keepBest(here);
+        floor(slot, here.get(size - 1));
+        return true;
     }
 
     private void keepBest(List<Drawn> here) {
@@ -122,31 +163,23 @@ final class SamplePartial implements PartialAggregate {
     }
 
     @Override
-    public void save(int slot, ByteWriter out) {
-        List<Drawn> here = at(slot);
-        keepBest(here);
-        out.writeUnsigned(here.size());
-        for (Drawn point : here) {
-            out.writeLong(point.lot());
-            out.writeLong(point.time());
-            Values.write(point.value(), out);
-            Values.write(point.beside(), out);
-        }
+    void saveHeld(int slot, ByteWriter out) {
+        List<Drawn> best = bestHeld(slot);
+        out.writeUnsigned(best.size());
+        best.forEach(point -> FORM.write(point, out));
     }
 
     @Override
-    public void load(int slot, ByteReader in, Spill spill) {
+    void loadHeld(int slot, ByteReader in) {
         List<Drawn> here = at(slot);
         for (int left = in.readCount(in.remaining(), "points"); left > 0; left--) {
-            long lot = in.readLong();
-            long time = in.readLong();
-            here.add(new Drawn(lot, Values.read(in), time, (Object[]) Values.read(in)));
+            here.add(FORM.read(in));
         }
         valueBytes += heapBytes(here);
     }
 
     @Override
-    public void merge(int slot, PartialAggregate other, int otherSlot) {
+    void mergeHeld(int slot, PartialAggregate other, int otherSlot) {
         List<List<Drawn>> theirs = ((SamplePartial) other).drawn;
         if (otherSlot < theirs.size()) {
             at(slot).addAll(theirs.get(otherSlot));
@@ -156,13 +189,23 @@ final class SamplePartial implements PartialAggregate {
     }
 
     @Override
-    public List<Result> results(int slot) {
-        if (slot >= drawn.size()) {
-            return List.of();
-        }
-        keepBest(drawn.get(slot));
-        return drawn.get(slot).stream()
-                .map(each -> new Result(each.value(), each.time(), each.beside()))
-                .toList();
+    List<Drawn> bestHeld(int slot) {
+        keepBest(at(slot));
+        return at(slot);
+    }
+
+    @Override
+    Iterator<Drawn> ranked(Iterator<Drawn> candidates, RecordSort<Drawn> sort) {
+        return sort.sorted(candidates, BY_LOT);
+    }
+
+    @Override
+    long timeOf(Drawn point) {
+        return point.time();
+    }
+
+    @Override
+    Result resultOf(Drawn point) {
+        return new Result(point.value(), point.time(), point.beside());
     }
 }

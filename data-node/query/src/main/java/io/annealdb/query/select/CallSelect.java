@@ -204,7 +204,7 @@ final class CallSelect extends SelectRun {
         if (totals != null) {
             boolean alone = bound.calls().size() == 1;
             return call ->
-                    call.listsValues()
+                    call.listsValues() || call.keepsTimes()
                             ? CallPoints.of(totals.eachPoint(group, call), 0, 0)
                             : CallPoints.ofParts(totals.points(group, call, alone));
         }

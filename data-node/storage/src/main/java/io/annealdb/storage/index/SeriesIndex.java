@@ -6,7 +6,6 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.points.time.Scheduler;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.StorageLimits;
@@ -14,6 +13,7 @@ import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.block.SeriesNumbering;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.metrics.StorageMetrics;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.Closeable;
@@ -54,6 +54,9 @@ public final class SeriesIndex implements Closeable {
 
     /** Whoever brings series when so many times as many wait as should waits for their file. */
     private static final int WAITING_MAX = 4;
+
+    /** So many damaged files one caller waits for: a disk may spoil each new one too. */
+    private static final int REPAIRS_MAX = 8;
 
     private final Directory directory;
     private final EngineOptions options;
@@ -142,22 +145,51 @@ public final class SeriesIndex implements Closeable {
     Optional<SeriesFile> openFile(String path, Runnable whenDamaged) throws IOException {
         try {
             return Optional.of(SeriesFile.open(directory, path, whenDamaged));
-        } catch (DamagedException | NoSuchFileException | FileNotFoundException e) {
+        } catch (DamagedSeriesException | NoSuchFileException | FileNotFoundException e) {
             LOG.warn("{} cannot be used ({}). {}", path, e.getMessage(), LOST);
             return Optional.empty();
         }
     }
 
-    static void warnOfDamage(String path) {
+    static void logRebuilt(SeriesFile damaged, SeriesFile whole) {
+        LOG.warn(
+                "{} was damaged and is rebuilt as {}. Nothing is lost; check the disk.",
+                damaged,
+                whole);
+    }
+
+    static void logLost(DamagedSeriesException why) {
         LOG.error(
-                "{} is damaged. What needs a series from there fails until the node is started"
-                        + " again. {}",
-                path,
+                "{}, and cannot be rebuilt. Restart the node: until then what needs a series from"
+                        + " there fails. {}",
+                why.getMessage(),
                 LOST);
     }
 
-    /** The number of a key, given now if it has none. */
+    /** Waits for a damaged file to be rebuilt, or throws; never under the index's lock. */
+    private void repair(DamagedSeriesException damage, int attempt) {
+        try {
+            if (attempt < REPAIRS_MAX && packer.repair(damage.path())) {
+                return;
+            }
+        } catch (IOException e) {
+            damage.addSuppressed(e);
+        }
+        throw damage;
+    }
+
+    /** The number of a key, which it is given if it has none. */
     public int idOf(SeriesKey key) {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return findOrAdd(key);
+            } catch (DamagedSeriesException e) {
+                repair(e, attempt);
+            }
+        }
+    }
+
+    private int findOrAdd(SeriesKey key) {
         int number;
         boolean waits;
         synchronized (this) {
@@ -212,8 +244,15 @@ public final class SeriesIndex implements Closeable {
      * @param keys in their order
      */
     public int[] numbersOf(int count, Iterable<SeriesKey> keys) {
+        int attempt = 0;
         while (true) {
-            int[] found = lookUp(count, keys.iterator());
+            int[] found;
+            try {
+                found = lookUp(count, keys.iterator());
+            } catch (DamagedSeriesException e) {
+                repair(e, attempt++);
+                continue;
+            }
             RoaringBitmap unknown = RoaringBitmap.bitmapOfUnordered(found.clone()); // sorts them
             synchronized (this) {
                 metrics.series.inc(gone.noteAsked(unknown));
@@ -541,7 +580,7 @@ public final class SeriesIndex implements Closeable {
         return numbers.stored().replaceMap(map);
     }
 
-    /** Reads again what is on disk; damage is named in the node's log. */
+    /** Reads again what is on disk; a damaged file is rebuilt in the background. */
     public ShardScrub.Logs scrub() throws IOException {
         List<SeriesFile> files;
         String path;

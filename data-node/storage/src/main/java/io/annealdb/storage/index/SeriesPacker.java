@@ -1,8 +1,10 @@
 package io.annealdb.storage.index;
 
 import io.annealdb.storage.disk.Directory;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesFileMerge;
+import io.annealdb.storage.series.SeriesFileRebuild;
 import io.annealdb.storage.series.SeriesFileWriter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -29,6 +32,8 @@ final class SeriesPacker {
     /** The separators of the new file are in memory while it is written. */
     private static final long SEPARATOR_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
 
+    private static final long REBUILD_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private static final long BYTES_MAX = 1L << 30;
 
     /** Of a file's series one such part must be gone before it is written anew for that alone. */
@@ -43,7 +48,10 @@ final class SeriesPacker {
     /** The numbers of the files that are open. */
     private final Map<SeriesFile, Integer> names = new HashMap<>();
 
-    /** Files with damage: the next start does without them. */
+    /** The numbers of files in which damage was found. */
+    private final Set<Integer> reported = ConcurrentHashMap.newKeySet();
+
+    /** Files that cannot be rebuilt: the next start does without them. */
     private final Set<SeriesFile> damaged = new HashSet<>();
 
     private volatile boolean stopped;
@@ -131,24 +139,56 @@ final class SeriesPacker {
 
     /** Nothing is lost by it: block files name their series by key. */
     private void noteDamage(int number) {
-        index.inBackground(() -> leaveOut(number));
+        if (reported.add(number)) {
+            index.inBackground(this::repair);
+        }
     }
 
-    private synchronized void leaveOut(int number) throws IOException {
-        if (stopped) {
-            return; // the next start finds the damage itself
+    /**
+     * Replaces the files in which damage was found.
+     *
+     * @return whether that file is out of use
+     */
+    synchronized boolean repair(String path) throws IOException {
+        repair();
+        synchronized (index) {
+            return numbers.files().stream().noneMatch(file -> file.path().equals(path));
         }
+    }
+
+    private synchronized void repair() throws IOException {
+        for (SeriesFile file : files()) {
+            if (!stopped && reported.contains(names.get(file))) { // else the next start finds it
+                rebuild(file);
+            }
+        }
+    }
+
+    private void rebuild(SeriesFile file) throws IOException {
+        int number = names.get(file);
+        try {
+            SeriesFileRebuild rebuild =
+                    new SeriesFileRebuild(file, REBUILD_BYTES_MAX, () -> stopped);
+            SeriesFile whole = write(file.numbers().getCardinality(), rebuild::write);
+            replace(List.of(file), whole, new RoaringBitmap());
+            SeriesIndex.logRebuilt(file, whole);
+        } catch (DamagedSeriesException e) {
+            leaveOut(file, e);
+        } catch (IOException | RuntimeException e) {
+            reported.remove(number); // tried again when the damage is next read
+            throw e;
+        }
+    }
+
+    private void leaveOut(SeriesFile file, DamagedSeriesException why) throws IOException {
         List<SeriesFile> files;
         synchronized (index) {
             files = numbers.files();
         }
-        for (SeriesFile file : files) {
-            if (names.get(file) == number && damaged.add(file)) {
-                folder.noteLoss();
-                SeriesIndex.warnOfDamage(file.toString());
-                commit(files, folder.firstLog());
-            }
-        }
+        damaged.add(file);
+        folder.noteLoss();
+        SeriesIndex.logLost(why);
+        commit(files, folder.firstLog());
     }
 
     /** Moves the newest series into a file, if there are any, and merges files. */
@@ -226,7 +266,11 @@ final class SeriesPacker {
                 some.stream().mapToInt(file -> file.numbers().getCardinality()).sum()
                         - dropped.getCardinality();
         SeriesFileMerge merge = new SeriesFileMerge(some, dropped, () -> stopped);
-        SeriesFile merged = write(series, merge::write);
+        replace(some, write(series, merge::write), dropped);
+    }
+
+    private void replace(List<SeriesFile> some, SeriesFile merged, RoaringBitmap dropped)
+            throws IOException {
         boolean done = false;
         synchronized (index) {
             List<SeriesFile> files = new ArrayList<>(numbers.files());

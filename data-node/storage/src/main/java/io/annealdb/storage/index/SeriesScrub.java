@@ -1,9 +1,9 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.RecordScan;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class SeriesScrub {
         try {
             file.check();
             return true;
-        } catch (DamagedException e) {
+        } catch (DamagedSeriesException e) {
             return false; // who noticed it has said so
         }
     }

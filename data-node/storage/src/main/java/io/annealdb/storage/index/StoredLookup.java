@@ -1,8 +1,8 @@
 package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.metrics.StorageMetrics;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.SeriesFile;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ final class StoredLookup {
     private void readAll(SeriesFile file) {
         try {
             file.forEach(file.numbers(), null, (key, number) -> table.put(key.bytes(), number));
-        } catch (DamagedException e) {
+        } catch (DamagedSeriesException e) {
             // The file has reported it. It fails those alone who ask for a series from there.
         }
     }

@@ -1,7 +1,7 @@
 package io.annealdb.storage.inspect;
 
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class SeriesFileInspection {
         SeriesFile file;
         try {
             file = SeriesFile.open(directory, path, () -> {});
-        } catch (DamagedException e) {
+        } catch (DamagedSeriesException e) {
             findings.damaged(e.getMessage());
             return;
         }
@@ -27,7 +27,7 @@ final class SeriesFileInspection {
             findings.holds("series", file.numbers().getCardinality());
             file.check();
             findings.holds("measurements", measurements(file));
-        } catch (DamagedException e) {
+        } catch (DamagedSeriesException e) {
             findings.damaged(e.getMessage());
         } finally {
             file.retire(() -> {});

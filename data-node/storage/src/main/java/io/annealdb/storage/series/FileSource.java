@@ -1,6 +1,5 @@
 package io.annealdb.storage.series;
 
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.EOFException;
 import java.io.IOException;
@@ -63,9 +62,9 @@ final class FileSource {
         }
     }
 
-    DamagedException damaged(long offset) {
+    DamagedSeriesException damaged(long offset) {
         whenDamaged.run();
-        return new DamagedException(path + " is damaged at byte " + offset);
+        return new DamagedSeriesException(path, "is damaged at byte " + offset);
     }
 
     void close() throws IOException {

@@ -2,7 +2,6 @@ package io.annealdb.storage.series;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
@@ -74,24 +73,24 @@ final class Footer {
     }
 
     /**
-     * @throws DamagedException if the file does not end as one that was written whole
+     * @throws DamagedSeriesException if the file does not end as one that was written whole
      * @throws TooNewException if a later version wrote it
      */
     static Footer read(String path, Directory.ReadFile file) throws IOException {
         byte[] bytes = new byte[BYTES];
         if (file.size() < BYTES) {
-            throw new DamagedException(path + " is cut short");
+            throw new DamagedSeriesException(path, "is cut short");
         }
         file.read(file.size() - BYTES, ByteBuffer.wrap(bytes));
         int magicAt = BYTES - 1 - MAGIC.length;
         if (!Arrays.equals(bytes, magicAt, BYTES - 1, MAGIC, 0, MAGIC.length)) {
-            throw new DamagedException(path + " does not end as a series file does");
+            throw new DamagedSeriesException(path, "does not end as a series file does");
         }
         if (bytes[BYTES - 1] > VERSION) {
             throw new TooNewException(path, bytes[BYTES - 1], VERSION);
         }
         if (Checksum.get(bytes, PLACES_BYTES) != Checksum.of(bytes, 0, PLACES_BYTES)) {
-            throw new DamagedException(path + " fails the checksum of its end");
+            throw new DamagedSeriesException(path, "fails the checksum of its end");
         }
         Footer footer = new Footer();
         ByteReader in = new ByteReader(bytes, 0, PLACES_BYTES);

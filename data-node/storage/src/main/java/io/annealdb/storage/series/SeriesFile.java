@@ -73,7 +73,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
      * Reads the end of a file, whatever is before it.
      *
      * @param whenDamaged notified when a part turns out not to be what was written
-     * @throws io.annealdb.storage.DamagedException if it is no whole series file
+     * @throws DamagedSeriesException if it is no whole series file
      * @throws io.annealdb.storage.TooNewException if a later version wrote it
      */
     public static SeriesFile open(Directory directory, String path, Runnable whenDamaged)
@@ -120,7 +120,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     @Override
     public int find(SeriesKey key) {
         byte[] wanted = key.bytes();
-        return filter().mayHold(KeyFilter.hash(wanted, wanted.length)) == 0 ? -1 : search(wanted);
+        return mayHold(wanted) ? search(wanted) : -1;
     }
 
     /** The number of a key in the first of some files that has it; -1 if none has. */
@@ -291,12 +291,17 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         return tags;
     }
 
-    TableCursor keyCursor() {
-        return keys.cursor();
+    SortedTable keyTable() {
+        return keys;
     }
 
-    TableCursor nameCursor() {
-        return names.cursor();
+    SortedTable nameTable() {
+        return names;
+    }
+
+    /** False if the file's filter rules the key out. */
+    boolean mayHold(byte[] key) {
+        return filter().mayHold(KeyFilter.hash(key, key.length)) != 0;
     }
 
     /** Reads all of it again: throws, and notifies, if something is not what was written. */

@@ -69,7 +69,9 @@ public final class SeriesFileMerge {
 
     private void writeKeys(SeriesFileWriter out) throws IOException {
         List<TableCursor> cursors =
-                begun(new ArrayList<>(files.stream().map(SeriesFile::keyCursor).toList()));
+                begun(
+                        new ArrayList<>(
+                                files.stream().map(file -> file.keyTable().cursor()).toList()));
         for (int least = least(cursors); least >= 0; least = least(cursors)) {
             TableCursor next = cursors.get(least);
             if (!dropped.contains(next.number())) {
@@ -82,7 +84,9 @@ public final class SeriesFileMerge {
 
     private void writeNames(SeriesFileWriter out) throws IOException {
         List<TableCursor> cursors =
-                begun(new ArrayList<>(files.stream().map(SeriesFile::nameCursor).toList()));
+                begun(
+                        new ArrayList<>(
+                                files.stream().map(file -> file.nameTable().cursor()).toList()));
         byte[] term = new byte[128];
         for (int least = least(cursors); least >= 0; least = least(cursors)) {
             TableCursor first = cursors.get(least);

@@ -3,6 +3,7 @@ package io.annealdb.storage.series;
 import io.annealdb.points.codec.ByteReader;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 
@@ -157,6 +158,26 @@ final class SortedTable {
     /** Reads a chunk again, against its checksum. */
     void check(int chunk) {
         read(chunk);
+    }
+
+    /** The chunks that pass their checksums; empty if it is unknown where chunks lie. */
+    Optional<BitSet> wholeChunks() {
+        int count;
+        try {
+            count = chunkCount();
+        } catch (DamagedSeriesException e) {
+            return Optional.empty();
+        }
+        BitSet whole = new BitSet();
+        for (int chunk = 0; chunk < count; chunk++) {
+            try {
+                check(chunk);
+                whole.set(chunk);
+            } catch (DamagedSeriesException e) {
+                whole.clear(chunk);
+            }
+        }
+        return Optional.of(whole);
     }
 
     /** From the first entry on. */

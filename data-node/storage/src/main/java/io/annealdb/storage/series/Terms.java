@@ -1,7 +1,11 @@
 package io.annealdb.storage.series;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
 
 /**
  * What the table of names has as keys. Those of a tag stand together; the first, without a value,
@@ -41,7 +45,31 @@ final class Terms {
         return new String(term, TAG_HEAD_BYTES, length - TAG_HEAD_BYTES, StandardCharsets.UTF_8);
     }
 
-    /** A name behind what all of its kind begin with. */
+    /** Where the measurement or the value of a tag begins in a term. */
+    static int nameOffset(byte[] term) {
+        return term[0] == 0 ? 1 : TAG_HEAD_BYTES + Integer.reverseBytes(Checksum.get(term, 1));
+    }
+
+    /** The terms that name a series. */
+    static List<byte[]> of(SeriesKey key) {
+        List<byte[]> terms = new ArrayList<>();
+        byte[] bytes = key.bytes();
+        for (int from = 0, to; from < bytes.length; from = to) {
+            to = SeriesKey.partEnd(bytes, from);
+            SeriesKey part = SeriesKey.ofCanonical(bytes, from, to);
+            SortedMap<String, String> tags = part.tags();
+            if (tags.isEmpty()) {
+                terms.add(named(MEASUREMENTS, part.measurement()));
+            } else {
+                byte[] tag = tag(tags.firstKey());
+                terms.add(tag);
+                terms.add(named(tag, tags.get(tags.firstKey())));
+            }
+        }
+        return terms;
+    }
+
+    /** A name after what all of its kind begin with. */
     static byte[] named(byte[] start, byte[] name) {
         byte[] term = new byte[start.length + name.length];
         System.arraycopy(start, 0, term, 0, start.length);

@@ -1,6 +1,7 @@
 package io.annealdb.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Delete;
@@ -18,6 +19,7 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,13 +31,16 @@ class ManySeriesTest {
 
     private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
 
+    private final StepScheduler scheduler = new StepScheduler();
+
     private Shard open() throws IOException {
+        scheduler.forget();
         LocalEngine engine =
                 LocalEngine.open(
                         new TestOptions().seriesMap(1_000, 5_000).build(),
                         disk,
                         () -> Instant.ofEpochMilli(1),
-                        new StepScheduler(),
+                        scheduler,
                         new MetricRegistry());
         return engine.openOrCreate(TestEngine.spec(1));
     }
@@ -50,6 +55,50 @@ class ManySeriesTest {
         }
     }
 
+    private static Rows pods(int count) {
+        Rows.Builder rows = Rows.builder();
+        for (int number = 0; number < count; number++) {
+            rows.add(
+                    pod(number),
+                    5,
+                    new Stamp(1, 1, 1),
+                    Map.of("v", new FieldValue.IntegerValue(number)));
+        }
+        return rows.build();
+    }
+
+    /**
+     * @param beyondRepair whether names are damaged as well as keys
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedSeriesFileCostsNoBlockFile(boolean beyondRepair) throws IOException {
+        Shard shard = open();
+        shard.store(pods(6_000));
+        shard.flush();
+        scheduler.runAll();
+        final ShardRoot root = shard.root();
+        disk.crash();
+        for (String path : disk.files()) {
+            if (path.endsWith(".index")) {
+                disk.remove(path);
+            } else if (path.endsWith(".series")) {
+                byte[] content = disk.contentOf(path);
+                Arrays.fill(content, 5, beyondRepair ? content.length * 3 / 4 : 50, (byte) 0);
+                disk.put(path, content);
+            }
+        }
+        if (beyondRepair) {
+            assertThatThrownBy(() -> count(open(), new SeriesPredicate.Every()))
+                    .hasMessageContaining(".series is damaged");
+            disk.crash();
+        }
+        shard = open();
+        assertThat(count(shard, new SeriesPredicate.Every())).isEqualTo(6_000);
+        assertThat(shard.root()).isEqualTo(root);
+        assertThat(disk.files()).noneMatch(path -> path.contains("quarantine"));
+    }
+
     /**
      * @param forgotten whether the node has lost what it knows of the database's series
      */
@@ -57,15 +106,7 @@ class ManySeriesTest {
     @ValueSource(booleans = {false, true})
     void seriesAreFoundAfterAStart(boolean forgotten) throws IOException {
         Shard shard = open();
-        Rows.Builder rows = Rows.builder();
-        for (int number = 0; number < SERIES; number++) {
-            rows.add(
-                    pod(number),
-                    5,
-                    new Stamp(1, 1, 1),
-                    Map.of("v", new FieldValue.IntegerValue(number)));
-        }
-        shard.store(rows.build());
+        shard.store(pods(SERIES));
         shard.flush();
         final ShardRoot root = shard.root();
         disk.crash();

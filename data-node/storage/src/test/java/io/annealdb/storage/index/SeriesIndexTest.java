@@ -1,7 +1,6 @@
 package io.annealdb.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import com.google.common.collect.Maps;
@@ -11,7 +10,6 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.points.regex.TextPattern;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.disk.Directory;
@@ -376,28 +374,6 @@ class SeriesIndexTest {
         Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
         assertThat(index.tagValues(some, Set.of("host"), second))
                 .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
-    }
-
-    @Test
-    void damageIsNoticedAndTheNextStartDoesWithoutThatFile() throws IOException {
-        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
-        SeriesIndex index = open(disk);
-        number(index, 0, 400);
-        String file =
-                disk.list(FOLDER).stream().filter(n -> n.endsWith(".series")).findFirst().get();
-        disk.flipBit(FOLDER + "/" + file, 8 * 60);
-        assertThat(index.scrub().damaged()).isEqualTo(1);
-        scheduler.runAll();
-        SeriesIndex damaged = index;
-        assertThatThrownBy(() -> damaged.key(0)).isInstanceOf(DamagedException.class);
-        index.close();
-        index = open(disk);
-        assertThat(index.size()).isLessThan(400);
-        Map<Integer, SeriesKey> numbers = new HashMap<>();
-        for (int number = 0; number < 400; number++) {
-            assertThat(numbers.put(index.idOf(key(number)), key(number))).isNull();
-        }
-        assertThat(index.size()).isEqualTo(400);
     }
 
     @Test

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.TextPattern;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
 import java.io.IOException;
@@ -195,7 +195,7 @@ class ShardAmongManyTest {
     void aDamagedPlaceIsNoticedAtTheFirstRead() throws IOException {
         damagePlaceOf(3 * PODS);
         assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
-                .isInstanceOf(DamagedException.class);
+                .isInstanceOf(DamagedSeriesException.class);
     }
 
     @Test
@@ -203,7 +203,7 @@ class ShardAmongManyTest {
         index.forEachKey(week(3), (key, number) -> {});
         damagePlaceOf(3 * PODS);
         assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
-                .isInstanceOf(DamagedException.class);
+                .isInstanceOf(DamagedSeriesException.class);
     }
 
     /** In the first file; its end says where the places stand, as docs/format/series.md has it. */

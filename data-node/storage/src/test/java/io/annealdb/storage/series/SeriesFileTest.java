@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import java.io.IOException;
@@ -239,7 +238,7 @@ class SeriesFileTest {
             disk.put("g.series", changed);
             assertThatThrownBy(() -> SeriesFile.open(disk, "g.series", () -> {}).check())
                     .as("byte " + at)
-                    .isInstanceOfAny(DamagedException.class, TooNewException.class);
+                    .isInstanceOfAny(DamagedSeriesException.class, TooNewException.class);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -43,13 +44,10 @@ public final class BlockSalvage implements DamageWatch.Salvager {
             } finally {
                 file.retire(() -> {});
             }
-        } catch (DamagedException e) {
-            if (!e.getMessage().contains(damaged.file().path())) {
-                // Of a series file, which the next start replaces.
-                throw new IOException(e.getMessage(), e);
-            }
-            return nothing(damaged, e.getMessage());
-        } catch (MalformedException
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (DamagedException
+                | MalformedException
                 | TooNewException
                 | NoSuchFileException
                 | FileNotFoundException e) {

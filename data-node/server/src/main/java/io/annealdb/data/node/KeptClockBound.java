@@ -3,6 +3,7 @@ package io.annealdb.data.node;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.time.ClockBound;
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.ChecksummedFile;
 import io.annealdb.storage.log.LogFormat;
@@ -31,6 +32,13 @@ public final class KeptClockBound implements ClockBound {
             }
             byte[] payload = ChecksummedFile.read(directory, FILE, FORMAT);
             return new ByteReader(payload, 0, payload.length).readLong();
+        } catch (DamagedException e) {
+            throw new DamagedException(
+                    e.getMessage()
+                            + ". See that this machine's time is right and that a meta leader"
+                            + " runs, remove the file from "
+                            + directory
+                            + ", and start the node again; it keeps its data");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

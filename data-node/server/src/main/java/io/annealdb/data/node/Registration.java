@@ -10,6 +10,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.proto.RegisterDataNode;
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -70,7 +71,19 @@ public final class Registration {
      */
     static Optional<NodeRecord> checkFolder(Directory directory, String folder, String name)
             throws IOException {
-        Optional<NodeRecord> record = NodeRecord.read(directory);
+        Optional<NodeRecord> record;
+        try {
+            record = NodeRecord.read(directory);
+        } catch (DamagedException e) {
+            throw new StartException(
+                    e.getMessage()
+                            + ". If "
+                            + folder
+                            + " is the data folder of node "
+                            + name
+                            + " of this cluster, remove the file from it and start the node again"
+                            + " while a meta leader runs; it keeps its data.");
+        }
         if (record.isPresent() && !record.get().name().equals(name)) {
             throw new StartException(
                     "data folder "

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,18 @@ class NodeFilesGoldenTest {
         KeptClockBound bound = new KeptClockBound(disk);
         bound.persist(5);
         disk.flipBit(KeptClockBound.FILE, 50);
-        assertThatThrownBy(bound::load).isInstanceOf(DamagedException.class);
+        assertThatThrownBy(bound::load)
+                .isInstanceOf(DamagedException.class)
+                .hasMessageContaining("remove the file");
+    }
+
+    @Test
+    void aDamagedRecordStopsTheStart() throws IOException {
+        DATA_2.write(disk);
+        disk.flipBit(NodeRecord.FILE, 50);
+        assertThatThrownBy(() -> Registration.checkFolder(disk, "/data", "data-2"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("If /data is the data folder of node data-2");
     }
 
     @Test

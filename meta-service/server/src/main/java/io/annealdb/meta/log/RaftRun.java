@@ -1,6 +1,8 @@
 package io.annealdb.meta.log;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Throwables;
 import io.annealdb.image.ClusterImage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,6 +33,12 @@ import org.apache.ratis.util.PeerProxyMap;
  * the disk has failed: Ratis refuses every entry from then on, so {@link LogKeeper} begins another.
  */
 final class RaftRun implements Closeable {
+    /** What to do with a folder that cannot be read; follows "set". */
+    static final String START_WITHOUT_FOLDER =
+            "this node's meta folder aside, and start the node without it: it gets the state of"
+                    + " the other meta nodes if a majority of them is well. Else, or if there is"
+                    + " no other, run: anneal meta recover.";
+
     /**
      * What all runs of a node have in common.
      *
@@ -110,8 +118,13 @@ final class RaftRun implements Closeable {
             server.start();
         } catch (IOException | RuntimeException | Error e) {
             server.close();
+            String advice =
+                    Throwables.getRootCause(e) instanceof SnapshotFile.UnusableException
+                            ? ""
+                            : " If " + setup.folder() + " is damaged, set " + START_WITHOUT_FOLDER;
+            String why = CharMatcher.is('.').trimTrailingFrom(rootOf(e));
             throw new IOException(
-                    "The log of " + setup.name() + " cannot be opened: " + rootOf(e), e);
+                    "The log of " + setup.name() + " cannot be opened: " + why + "." + advice, e);
         }
         return new RaftRun(setup, server, machine);
     }

@@ -72,7 +72,7 @@ public record SnapshotFile(long term, long index, ClusterImage image) {
         }
         byte version = in.get();
         if (version > VERSION) {
-            throw new IOException(
+            throw new UnusableException(
                     "The snapshot "
                             + name
                             + " was written by a newer AnnealDB (format "
@@ -106,13 +106,21 @@ public record SnapshotFile(long term, long index, ClusterImage image) {
     }
 
     private static IOException damaged(String name, String why) {
-        return new IOException(
+        return new UnusableException(
                 "The snapshot "
                         + name
                         + " is damaged: "
                         + why
-                        + ". Set this node's meta folder aside, and start the node without it: it"
-                        + " gets the state of the other meta nodes if a majority of them is well."
-                        + " Else, or if there is no other, run: anneal meta recover.");
+                        + ". Set "
+                        + RaftRun.START_WITHOUT_FOLDER);
+    }
+
+    /** Its message says what to do. */
+    static final class UnusableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnusableException(String message) {
+            super(message);
+        }
     }
 }

@@ -116,7 +116,7 @@ final class KeptImage implements Closeable {
     private static ClusterImage replay(Directory directory, String file) throws IOException {
         ClusterImage[] newest = {ClusterImage.EMPTY};
         RecordScan scan =
-                RecordScan.scan(
+                RecordScan.scanUpToDamage(
                         directory,
                         file,
                         FORMAT,

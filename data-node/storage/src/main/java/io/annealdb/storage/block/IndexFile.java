@@ -101,7 +101,7 @@ final class IndexFile {
             Shape[] shapes)
             throws IOException {
         Reader reader = new Reader(of, numbering);
-        RecordScan scan = RecordScan.scan(directory, path, FORMAT, reader::take);
+        RecordScan scan = RecordScan.scanUpToDamage(directory, path, FORMAT, reader::take);
         if (scan.damaged() || scan.torn() || !reader.isWhole()) {
             throw new MalformedException("it is not whole");
         }

@@ -89,7 +89,7 @@ final class SubcellFile {
     static FileSubcells read(Directory directory, String path, IndexFile.Identity of)
             throws IOException {
         Reader reader = new Reader(of);
-        RecordScan scan = RecordScan.scan(directory, path, FORMAT, reader::take);
+        RecordScan scan = RecordScan.scanUpToDamage(directory, path, FORMAT, reader::take);
         if (scan.damaged() || scan.torn() || !reader.isWhole()) {
             throw new MalformedException("it is not whole");
         }

@@ -53,6 +53,22 @@ public record RecordScan(long goodEnd, long size, String damage, long previous, 
         }
     }
 
+    /** The same for records that build on all before them: none after a bad stretch is visited. */
+    public static RecordScan scanUpToDamage(
+            Directory directory, String path, LogFormat format, Visitor visitor)
+            throws IOException {
+        try (Directory.ReadFile file = directory.open(path)) {
+            Scanner scanner = new Scanner(file, path);
+            return scanner.run(
+                    format,
+                    (kind, payload, position) -> {
+                        if (scanner.damage.isEmpty()) {
+                            visitor.record(kind, payload, position);
+                        }
+                    });
+        }
+    }
+
     private static final class Scanner {
         private final Directory.ReadFile file;
         private final String path;

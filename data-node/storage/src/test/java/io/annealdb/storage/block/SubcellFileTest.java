@@ -6,6 +6,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
+import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
@@ -69,6 +70,13 @@ class SubcellFileTest {
         file.writeSubcells(subcells());
         byte[] bytes = fixture.disk.contentOf(path);
         assertThat(Sections.crc(Arrays.copyOfRange(bytes, 52, bytes.length))).isEqualTo(248866807);
+    }
+
+    @Test
+    void recordsWithoutTheirHeadAreNotRead() throws IOException {
+        file.writeSubcells(subcells());
+        fixture.disk.flipBit(path, 8 * (RecordFile.HEADER_BYTES + RecordFile.RECORD_HEAD_BYTES));
+        assertThat(file.subcells()).isEmpty();
     }
 
     /** Nobody syncs it. */

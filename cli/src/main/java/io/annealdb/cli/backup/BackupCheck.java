@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * Reads every file of backups again, block by block, and adds its values up: they must come to the
@@ -62,7 +64,8 @@ public final class BackupCheck {
     }
 
     private String check(String path, Path copy) throws IOException {
-        try (InputStream in = store.open(path)) {
+        CRC32C crc = new CRC32C();
+        try (InputStream in = new CheckedInputStream(store.open(path), crc)) {
             Files.deleteIfExists(copy);
             Files.copy(in, copy);
         } catch (IOException e) {
@@ -72,8 +75,14 @@ public final class BackupCheck {
             return "has another length";
         }
         List<FileReport> found = new Inspector(new FileDirectory(scratch)).inspect(NAME).files();
-        return found.isEmpty()
-                ? "is no block file"
-                : found.get(0).whole() ? "" : found.get(0).damage().get(0).what();
+        if (found.isEmpty()) {
+            return "is no block file";
+        }
+        if (!found.get(0).whole()) {
+            return found.get(0).damage().get(0).what();
+        }
+        return (int) crc.getValue() == StoredFile.ofPath(path).crc32c()
+                ? ""
+                : "is not the file that its name says";
     }
 }

@@ -3,7 +3,6 @@ package io.annealdb.cli.backup;
 import com.codahale.metrics.MetricRegistry;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.annealdb.cli.backup.BackupManifest.StoredFile;
 import io.annealdb.data.node.ThreadScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
@@ -17,10 +16,7 @@ import io.annealdb.points.line.ColumnLines;
 import io.annealdb.points.line.LineBuffer;
 import io.annealdb.points.owned.OwnerOnly;
 import io.annealdb.proto.influx.InfluxMetaData;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.EngineOptions;
-import io.annealdb.storage.FileIntake;
-import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.ShardView;
@@ -32,7 +28,6 @@ import io.annealdb.transfer.lines.ReadObserver;
 import io.annealdb.transfer.lines.Tally;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -48,8 +43,6 @@ import java.util.Optional;
  * own.
  */
 public final class BackupHistory implements History, Closeable {
-    private static final int READ_BYTES = 1 << 20;
-
     private final BackupStore store;
     private final BackupManifest manifest;
     private final ClusterImage image;
@@ -133,34 +126,11 @@ public final class BackupHistory implements History, Closeable {
             for (byte[] delete : shard.deletes()) {
                 copy.store(DeleteCodec.decode(delete, 0, delete.length));
             }
-            take(copy, observer);
+            new RestoredFiles(store, copy, toString(), observer).take(shard.files());
             try (ShardView view = copy.view()) {
                 write(view, sink, tally, batchBytes);
             }
             engine().drop(id);
-        }
-
-        private void take(Shard copy, ReadObserver observer) throws IOException {
-            try (FileIntake intake = copy.receiveFiles()) {
-                for (StoredFile file : shard.files()) {
-                    PinnedFile pinned = new PinnedFile(file.path(), file.bytes(), file.crc32c());
-                    try (InputStream in = store.open(file.path())) {
-                        intake.here(List.of(pinned));
-                        long at = 0;
-                        for (byte[] run = in.readNBytes(READ_BYTES);
-                                run.length > 0;
-                                run = in.readNBytes(READ_BYTES)) {
-                            intake.append(pinned, at, run);
-                            at += run.length;
-                            observer.read(run.length);
-                        }
-                        intake.finish(pinned);
-                    } catch (IOException | DamagedException e) {
-                        observer.damaged(file.path() + " of " + this + ": " + e.getMessage());
-                    }
-                }
-                intake.commit();
-            }
         }
 
         private void write(ShardView view, PointSink sink, Tally tally, int batchBytes)

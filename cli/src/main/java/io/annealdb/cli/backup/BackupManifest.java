@@ -9,12 +9,14 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.proto.ImageProto;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What belongs to one backup.
@@ -80,6 +82,7 @@ public record BackupManifest(
     /** A block file, which goes by what it holds. */
     public record StoredFile(long bytes, int crc32c) {
         private static final String FILES = "files";
+        private static final Pattern PATH = Pattern.compile(FILES + "/[0-9a-f]{8}-[0-9]+\\.block");
 
         static String folder() {
             return FILES;
@@ -89,6 +92,11 @@ public record BackupManifest(
         @JsonIgnore
         public String path() {
             return FILES + "/" + String.format(Locale.ROOT, "%08x-%d.block", crc32c, bytes);
+        }
+
+        /** False for what something else has put into the folder. */
+        static boolean isPath(String path) {
+            return PATH.matcher(path).matches();
         }
 
         static StoredFile ofPath(String path) {
@@ -121,7 +129,7 @@ public record BackupManifest(
     }
 
     void save(BackupStore store) throws IOException {
-        byte[] json = JSON.writeValueAsBytes(this);
+        byte[] json = JsonChecksum.add(JSON.writeValueAsBytes(this));
         try (BackupStore.Upload file = store.put(path(), json.length)) {
             file.write(json);
             file.finish();
@@ -130,7 +138,11 @@ public record BackupManifest(
 
     @JsonIgnore
     String path() {
-        return FOLDER + "/" + begun.replace(":", "") + SUFFIX;
+        return pathOf(begun);
+    }
+
+    static String pathOf(String name) {
+        return FOLDER + "/" + name.replace(":", "") + SUFFIX;
     }
 
     /** Where manifests lie in the store. */
@@ -138,30 +150,50 @@ public record BackupManifest(
         return FOLDER;
     }
 
-    /** All backups of a store, the newest last. */
-    public static List<BackupManifest> all(BackupStore store) throws IOException {
-        List<BackupManifest> found = new ArrayList<>();
-        for (String path : paths(store)) {
-            found.add(read(store, path));
-        }
-        found.sort(Comparator.comparing(BackupManifest::begun));
-        return found;
-    }
-
     /** Of all backups of a store, the newest last. */
     static List<String> paths(BackupStore store) throws IOException {
         return store.list(FOLDER).stream().filter(path -> path.endsWith(SUFFIX)).toList();
     }
 
+    /**
+     * @throws DamagedException if the file is not what was written
+     */
     static BackupManifest read(BackupStore store, String path) throws IOException {
+        byte[] json;
         try (InputStream in = store.open(path)) {
-            BackupManifest manifest = JSON.readValue(in, BackupManifest.class);
-            if (manifest.version > VERSION) {
-                throw new IOException(path + " is of a later release; use that one to read it.");
-            }
-            return manifest;
+            json = in.readAllBytes();
+        }
+        if (!JsonChecksum.isRightOrAbsent(json)) {
+            throw new DamagedException(path, "it fails its checksum");
+        }
+        BackupManifest manifest;
+        try {
+            manifest = JSON.readValue(json, BackupManifest.class);
         } catch (JsonProcessingException e) {
-            throw new IOException(path + " is damaged: " + e.getOriginalMessage(), e);
+            throw new DamagedException(path, e.getOriginalMessage());
+        } catch (CharConversionException e) {
+            throw new DamagedException(path, "it is no JSON");
+        }
+        if (manifest != null && manifest.version > VERSION) {
+            throw new IOException(path + " is of a later release; use that one to read it.");
+        }
+        if (manifest == null || !manifest.isComplete()) {
+            throw new DamagedException(path, "parts of it are missing");
+        }
+        return manifest;
+    }
+
+    @JsonIgnore
+    private boolean isComplete() {
+        return Stream.of(cluster, begun, image, shards, missing).allMatch(Objects::nonNull);
+    }
+
+    /** A manifest is not what was written. */
+    static final class DamagedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DamagedException(String path, String why) {
+            super(path + " is damaged: " + why);
         }
     }
 }

@@ -31,7 +31,7 @@ public final class Pruning {
                                 .forEach(needed::add));
         long bytes = 0;
         for (String path : store.list(StoredFile.folder())) {
-            if (!needed.contains(path)) {
+            if (!needed.contains(path) && StoredFile.isPath(path)) {
                 store.remove(path);
                 bytes += StoredFile.ofPath(path).bytes();
             }

@@ -1,6 +1,7 @@
 package io.annealdb.cli.command;
 
 import io.annealdb.cli.backup.BackupManifest;
+import io.annealdb.cli.backup.StoredBackups;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.terminal.Table;
@@ -27,10 +28,13 @@ final class BackupListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<BackupManifest> all = BackupManifest.all(place.store());
+        StoredBackups stored = StoredBackups.in(place.store());
+        stored.damaged().values().forEach(context.terminal()::note);
+        int exitCode = stored.damaged().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+        List<BackupManifest> all = stored.whole();
         if (all.isEmpty()) {
             context.terminal().print("no backups");
-            return ExitCode.DONE;
+            return exitCode;
         }
         Table table =
                 new Table()
@@ -50,6 +54,6 @@ final class BackupListCommand implements Callable<Integer> {
                                 backup.part().isEmpty() ? "everything" : backup.part(),
                                 backup.cluster()));
         table.print(context.terminal());
-        return ExitCode.DONE;
+        return exitCode;
     }
 }

@@ -2,9 +2,9 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.backup.BackupManifest;
 import io.annealdb.cli.backup.BackupStore;
+import io.annealdb.cli.backup.StoredBackups;
 import io.annealdb.cli.context.CommandFailure;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Parameters;
 
@@ -37,32 +37,33 @@ final class BackupOptions {
     }
 
     BackupManifest chosen() throws IOException {
-        List<BackupManifest> all = BackupManifest.all(store());
-        if (all.isEmpty()) {
+        StoredBackups all = StoredBackups.in(store());
+        if (all.whole().isEmpty() && all.damaged().isEmpty()) {
             throw CommandFailure.failed("there is no backup in " + place + ".");
         }
-        return name.map(
-                        wanted ->
-                                all.stream()
-                                        .filter(backup -> backup.name().equals(wanted))
-                                        .findFirst()
-                                        .orElseThrow(
-                                                () ->
-                                                        CommandFailure.failed(
-                                                                "there is no backup "
-                                                                        + wanted
-                                                                        + " in "
-                                                                        + place
-                                                                        + "; anneal backup list"
-                                                                        + " names them.")))
-                .orElseGet(() -> newest(all));
+        return name.isPresent() ? named(all, name.get()) : newest(all);
     }
 
-    /** One of a part only if there is no other. */
-    private static BackupManifest newest(List<BackupManifest> all) {
-        return all.stream()
-                .filter(backup -> backup.part().isEmpty())
-                .reduce((older, newer) -> newer)
-                .orElse(all.get(all.size() - 1));
+    private BackupManifest named(StoredBackups all, String wanted) {
+        String why = all.damageOf(wanted).orElse("there is no backup " + wanted + " in " + place);
+        return all.named(wanted)
+                .orElseThrow(() -> CommandFailure.failed(why + "; anneal backup list names them."));
+    }
+
+    /** An older backup is never taken in the place of a damaged one without being asked for. */
+    private static BackupManifest newest(StoredBackups all) {
+        Optional<BackupManifest> newest = all.newest();
+        if (newest.isEmpty()) {
+            throw CommandFailure.failed(String.join("; ", all.damaged().values()) + ".");
+        }
+        Optional<String> damage = all.damageAfter(newest.get());
+        if (damage.isPresent()) {
+            throw CommandFailure.failed(
+                    damage.get()
+                            + ". Name another backup; the newest whole one is "
+                            + newest.get().name()
+                            + ".");
+        }
+        return newest.get();
     }
 }

@@ -4,6 +4,7 @@ import io.annealdb.cli.backup.BackupManifest;
 import io.annealdb.cli.backup.BackupStore;
 import io.annealdb.cli.backup.KeepRule;
 import io.annealdb.cli.backup.Pruning;
+import io.annealdb.cli.backup.StoredBackups;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.cli.context.ExitCode;
@@ -50,7 +51,14 @@ final class BackupPruneCommand implements Callable<Integer> {
             throw CommandFailure.wrongUsage(e.getMessage() + ".");
         }
         BackupStore store = place.store();
-        List<BackupManifest> all = BackupManifest.all(store);
+        StoredBackups stored = StoredBackups.in(store);
+        if (!stored.damaged().isEmpty()) {
+            throw CommandFailure.failed(
+                    String.join("; ", stored.damaged().values())
+                            + ". Nothing is removed, since it is unknown which files are needed:"
+                            + " put a whole copy back, or remove it and so give that backup up.");
+        }
+        List<BackupManifest> all = stored.whole();
         Set<BackupManifest> kept = rule.kept(all);
         long bytes = Pruning.run(store, all, kept);
         context.terminal()

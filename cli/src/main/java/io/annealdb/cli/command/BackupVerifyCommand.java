@@ -1,13 +1,15 @@
 package io.annealdb.cli.command;
 
 import io.annealdb.cli.backup.BackupCheck;
-import io.annealdb.cli.backup.BackupManifest;
+import io.annealdb.cli.backup.StoredBackups;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.terminal.Units;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,15 +31,18 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<BackupManifest> backups =
-                options.isNamed() ? List.of(options.chosen()) : BackupManifest.all(options.store());
-        List<String> wrong =
+        StoredBackups backups =
+                options.isNamed()
+                        ? new StoredBackups(List.of(options.chosen()), new TreeMap<>())
+                        : StoredBackups.in(options.store());
+        List<String> wrong = new ArrayList<>(backups.damaged().values());
+        wrong.addAll(
                 new BackupCheck(options.store(), Files.createTempDirectory("anneal-verify"))
-                        .run(backups);
+                        .run(backups.whole()));
         wrong.forEach(context.terminal()::print);
         context.terminal()
                 .print(
-                        Units.count(backups.size(), "backup")
+                        Units.count(backups.whole().size() + backups.damaged().size(), "backup")
                                 + (wrong.isEmpty()
                                         ? ": every file is whole."
                                         : ": " + Units.count(wrong.size()) + " damaged."));

@@ -56,7 +56,10 @@ class RepeatedDeletesTest {
         String path = saved().path();
         Path file = folder.resolve(path);
         Files.writeString(
-                file, Files.readString(file).replace("\"deletes\":[1,0]", "\"deletes\":[2,0]"));
+                file,
+                Files.readString(file)
+                        .replace("checksum", "unchecked")
+                        .replace("\"deletes\":[1,0]", "\"deletes\":[2,0]"));
         assertThatThrownBy(() -> BackupManifest.read(new FolderStore(folder), path))
                 .hasMessageContaining("is damaged: it refers to delete 2 of 2");
     }

@@ -93,6 +93,12 @@ class HistoryMovesIT {
             CommandLineRun broken = cluster.run("backup", "verify", store);
             assertThat(broken.exitCode()).isOne();
             assertThat(broken.out()).contains(".block: ", "1 damaged");
+
+            CommandLineRun rest =
+                    cluster.run(
+                            "restore", store, "--db", "plant", "--as", "rest", "--state", state);
+            assertThat(rest.exitCode()).isOne();
+            assertThat(rest.out() + rest.err()).containsPattern("about [0-9,]+ of its [0-9,]+ row");
         }
     }
 

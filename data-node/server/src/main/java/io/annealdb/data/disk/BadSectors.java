@@ -35,29 +35,32 @@ final class BadSectors {
      * As {@link Directory.ReadFile#read}, with zeros for bad sectors.
      *
      * @param path of the file in the folder
+     * @return the offset after the last such zero; 0 if there is none
      */
-    void read(
+    long read(
             Directory folder, String path, Directory.ReadFile file, long position, ByteBuffer into)
             throws IOException {
         int start = into.position();
         try {
             file.read(position, into);
+            return 0;
         } catch (IOException e) {
             into.position(start);
             if (!isOfTheMedium(e) || !isLasting(folder, path, position, into.remaining())) {
                 throw e;
             }
-            long zeros = readByPages(file, position, into);
-            if (zeros > 0) {
+            long end = readByPages(file, position, into);
+            if (end > 0) {
                 LOG.error(
-                        "{} bytes of {}/{} after offset {} cannot be read ({}), although the disk"
+                        "Bytes of {}/{} between offsets {} and {} cannot be read ({}), although the disk"
                                 + " takes writes: they count as damaged. Look at the disk.",
-                        zeros,
                         folder,
                         path,
                         position,
+                        end,
                         e.getMessage());
             }
+            return end;
         }
     }
 
@@ -95,10 +98,10 @@ final class BadSectors {
         }
     }
 
-    /** Returns how many bytes are zeros for want of their own. */
+    /** Returns the offset after the last page that cannot be read; 0 if all can. */
     private static long readByPages(Directory.ReadFile file, long position, ByteBuffer into)
             throws IOException {
-        long zeros = 0;
+        long end = 0;
         for (long at = position; into.hasRemaining(); ) {
             int length = (int) Math.min(into.remaining(), PAGE_BYTES - at % PAGE_BYTES);
             try {
@@ -108,11 +111,11 @@ final class BadSectors {
                     throw e;
                 }
                 into.put(into.position(), new byte[length]);
-                zeros += length;
+                end = at + length;
             }
             into.position(into.position() + length);
             at += length;
         }
-        return zeros;
+        return end;
     }
 }

@@ -9,6 +9,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A directory that lets {@link OwnDisk} know of each call, and {@link BadSectors} judge reads. */
 public final class WatchedDirectory implements Directory {
@@ -166,6 +167,7 @@ public final class WatchedDirectory implements Directory {
     }
 
     private final class Read implements ReadFile {
+        private final AtomicLong unreadableEnd = new AtomicLong();
         private final ReadFile file;
         private final String path;
 
@@ -182,8 +184,16 @@ public final class WatchedDirectory implements Directory {
         @Override
         public void read(long position, ByteBuffer into) throws IOException {
             try (OwnDisk.Call call = disk.call("read", path)) {
-                sectors.read(real, path, file, position, into);
+                long end = sectors.read(real, path, file, position, into);
+                if (end > 0) {
+                    unreadableEnd.accumulateAndGet(end, Math::max);
+                }
             }
+        }
+
+        @Override
+        public long unreadableEnd() {
+            return unreadableEnd.get();
         }
 
         @Override

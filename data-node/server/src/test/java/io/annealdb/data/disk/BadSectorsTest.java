@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.reflect.Reflection;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.MemoryDirectory;
+import io.annealdb.storage.log.LogFormat;
+import io.annealdb.storage.log.RecordFile;
+import io.annealdb.storage.log.RecordScan;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +88,20 @@ class BadSectorsTest {
 
         assertThat(read(PAGE - 1, PAGE + 3)).isEqualTo(expected);
         assertThat(disk.list("")).containsExactly("f");
+    }
+
+    @Test
+    void aLogWhoseEndIsUnreadableIsDamagedAndNotTorn() throws IOException {
+        try (RecordFile log =
+                RecordFile.create(
+                        disk, "log", LogFormat.SHARD_LOG, 0, RecordFile.SyncObserver.PLAIN)) {
+            log.append(RecordFile.record(1, new byte[10]));
+            log.append(RecordFile.record(1, "x".repeat(PAGE).getBytes(StandardCharsets.US_ASCII)));
+        }
+        badReads = Integer.MAX_VALUE;
+        RecordScan scan =
+                RecordScan.scan(watched, "log", LogFormat.SHARD_LOG, (kind, payload, at) -> {});
+        assertThat(scan.damage()).isEqualTo("log cannot be read after byte " + scan.goodEnd());
     }
 
     @Test

@@ -85,5 +85,10 @@ public interface Directory {
          * before.
          */
         void read(long position, ByteBuffer into) throws IOException;
+
+        /** The offset after the last byte that was read as zero for a bad sector; 0 if none was. */
+        default long unreadableEnd() {
+            return 0;
+        }
     }
 }

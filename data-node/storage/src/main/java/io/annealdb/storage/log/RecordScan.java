@@ -107,6 +107,10 @@ public record RecordScan(long goodEnd, long size, String damage, long previous, 
                 }
                 long next = nextWhole(at + 1);
                 if (next < 0) {
+                    if (file.unreadableEnd() > at) { // no crash has torn this
+                        damage.append(damage.isEmpty() ? "" : ", ")
+                                .append(path + " cannot be read after byte " + at);
+                    }
                     return new RecordScan(at, size, damage.toString(), previous, version);
                 }
                 damage.append(damage.isEmpty() ? "" : ", ")

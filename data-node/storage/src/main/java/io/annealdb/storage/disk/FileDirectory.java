@@ -86,7 +86,16 @@ public final class FileDirectory implements Directory {
         Path parent = folder.toAbsolutePath().getParent();
         make(parent);
         OwnerOnly.makeFolder(folder);
-        force(parent);
+        try {
+            force(parent);
+        } catch (IOException e) {
+            try {
+                Files.delete(folder); // else the next call finds it, and leaves out the fsync
+            } catch (IOException stays) {
+                e.addSuppressed(stays);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -103,9 +103,11 @@ final class ShardOwner implements ShardServices.Owner {
                 Optional<ShardList.Entry> entry = list.entry(spec.id());
                 List<Delete> kept = store.keptDeletes(spec.grid().range());
                 LocalShard shard;
-                if (entry.isPresent() && entry.get().hasFolders() || opening.leftovers()) {
+                if (entry.isPresent() && entry.get().hasFolders()) {
                     shard = opening.open(kept);
-                    if (entry.isPresent() && !entry.get().hasFolders()) {
+                } else if (opening.leftovers()) {
+                    shard = opening.adopt(kept);
+                    if (entry.isPresent()) {
                         shard.keepFolders(); // they were made just before a crash
                     }
                 } else if (entry.isPresent()) {

@@ -45,7 +45,7 @@ final class UnlistedFolders {
             if (holdsRows(path)) {
                 LOG.warn(
                         "data/{} holds rows, but is not in the list of shards held. It is left as"
-                                + " it is, and opened if this node is to own that shard.",
+                                + " it is, and opened if this node is to own that shard; else nothing removes it.",
                         path);
             } else {
                 remove(path);

@@ -165,6 +165,12 @@ public final class ShardOpening {
         return ShardFolders.leftovers(directory, spec);
     }
 
+    /** A shard of {@link #leftovers}: whoever made them may have failed before their last fsync. */
+    public LocalShard adopt(List<Delete> keptDeletes) throws IOException {
+        directory.forceFolder(dataFolder);
+        return open(keptDeletes);
+    }
+
     /** A shard that this folder has held, in the condition that it was kept in. */
     public LocalShard open(List<Delete> keptDeletes) throws IOException {
         known = condition.health();

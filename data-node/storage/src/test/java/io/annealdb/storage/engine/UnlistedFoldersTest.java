@@ -68,6 +68,33 @@ class UnlistedFoldersTest {
     }
 
     @Test
+    void whatAFailedMakingLeftIsOnDiskBeforeItIsListed() throws IOException {
+        String folder = ShardFolders.dataFolder(SPEC);
+        for (int seed = 0; seed < 10; seed++) {
+            SimulatedDirectory disk = new SimulatedDirectory(new Random(seed));
+            boolean[] noDescriptors = {true};
+            HookedDirectory.Hook refusal =
+                    () -> {
+                        if (noDescriptors[0] && disk.exists(folder + "/manifest")) {
+                            throw new IOException("Too many open files");
+                        }
+                    };
+            Directory failing =
+                    HookedDirectory.onRemove(
+                            HookedDirectory.onEachForceFolder(disk, refusal), folder, refusal);
+            LocalEngine engine =
+                    TestEngine.open(failing, EngineOptions.small(), new StepScheduler());
+            assertThatThrownBy(() -> engine.openOrCreate(SPEC)).hasMessage("Too many open files");
+            noDescriptors[0] = false;
+            engine.openOrCreate(SPEC);
+
+            disk.crash();
+            LocalEngine next = TestEngine.open(disk, EngineOptions.small(), new StepScheduler());
+            assertThat(next.shard(ID).orElseThrow().health()).isEqualTo(ShardHealth.WHOLE);
+        }
+    }
+
+    @Test
     void aDropThatAPowerCutEndedIsDoneAgain() throws IOException {
         boolean finished = false;
         for (long step = 1; !finished; step++) {

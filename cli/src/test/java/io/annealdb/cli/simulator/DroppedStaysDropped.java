@@ -13,6 +13,9 @@ final class DroppedStaysDropped implements Invariant {
     @Override
     public Optional<String> broken(SimulatedCluster cluster) {
         for (SimulatedNode node : cluster.nodes.values()) {
+            if (cluster.unlisted.contains(node.id())) {
+                continue;
+            }
             for (ShardPlace place : cluster.dropped) {
                 for (String kind : new String[] {"data", "wal"}) {
                     String folder = Storm.folder(kind, place) + "/";

@@ -38,6 +38,9 @@ enum Fault {
     FILE_LOST,
     /** A bit of a block file is another one. */
     BIT_FLIPPED,
+    /** A bit of another file of the data folder has flipped when its node starts. */
+    FILE_DAMAGED,
+
     /** A database is dropped and made anew while a node is out of reach. */
     DATABASE_DROPPED,
     /** A shard is dropped, or past its retention, while a ring goes around it. */

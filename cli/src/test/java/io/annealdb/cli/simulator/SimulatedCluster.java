@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Data nodes and meta in one world. */
 final class SimulatedCluster {
@@ -60,6 +61,9 @@ final class SimulatedCluster {
 
     /** Nodes that began anew with an empty disk. */
     final Set<NodeId> emptied = new HashSet<>();
+
+    /** Nodes that have lost their list of shards: they leave folders alone that nobody names. */
+    final Set<NodeId> unlisted = new TreeSet<>();
 
     private final SimulatedNetwork network;
 

@@ -221,6 +221,14 @@ final class SimulatedNode {
         return true;
     }
 
+    /** A node that waits for meta to start gives up when the power goes. */
+    private void sleep(Life born, Duration duration) {
+        world.events.pass(duration);
+        if (starting && born == life && disk.isOff()) {
+            throw new IllegalStateException("the power has gone");
+        }
+    }
+
     private void open(Life born) throws IOException, InterruptedException {
         MetricRegistry metrics = new MetricRegistry();
         Directory folder = exhaustion.around(sabotage.disk(disk));
@@ -250,7 +258,7 @@ final class SimulatedNode {
                                 steady,
                                 chance.generator(),
                                 born,
-                                world.events::pass,
+                                duration -> sleep(born, duration),
                                 metrics,
                                 hybrid,
                                 born.identity,

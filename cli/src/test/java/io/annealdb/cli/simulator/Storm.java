@@ -16,6 +16,8 @@ final class Storm {
     private static final Strike LOST_FOLDER = new LostFolder();
     private static final Strike LOST_FILE = new LostFile();
 
+    private static final Strike DAMAGED_FILE = new DamagedFile();
+
     final World world;
     final SimulatedCluster cluster;
     final Client client;
@@ -36,6 +38,11 @@ final class Storm {
     /** For {@link LeaderClockJumps}, {@link OldMetadata} and {@link DatabaseUndropped}. */
     final Chance operators;
 
+    /** For {@link DamagedFile}, which comes upon some stories. */
+    final Chance damage;
+
+    private final boolean damagesFiles;
+
     /** For {@link Strike#SELDOM}: a new kind of these leaves most stories what they are. */
     private final Chance seldom;
 
@@ -55,6 +62,8 @@ final class Storm {
         this.clocks = new Chance(world.seed ^ Long.MIN_VALUE);
         this.exhaustion = new Chance(Long.reverse(world.seed));
         this.operators = new Chance(Long.reverse(~world.seed));
+        this.damage = new Chance(Long.rotateLeft(~world.seed, Integer.SIZE));
+        this.damagesFiles = damage.in(0.3);
         this.reader = new Reader(cluster);
         this.plot = plot;
     }
@@ -195,6 +204,9 @@ final class Storm {
         }
         reviving.remove(node);
         if (!node.up() && !node.starting()) {
+            if (damagesFiles) {
+                DAMAGED_FILE.hit(node, this);
+            }
             if (chance.in(0.8)) {
                 LOST_FILE.hit(node, this);
             }

@@ -8,6 +8,7 @@ import io.annealdb.storage.inspect.Inspector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,8 @@ public final class BackupCheck {
         try (InputStream in = new CheckedInputStream(store.open(path), crc)) {
             Files.deleteIfExists(copy);
             Files.copy(in, copy);
+        } catch (NoSuchFileException e) {
+            return "is gone";
         } catch (IOException e) {
             return "cannot be read: " + e.getMessage();
         }

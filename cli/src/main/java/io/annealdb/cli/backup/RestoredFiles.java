@@ -12,6 +12,7 @@ import io.annealdb.storage.TooNewException;
 import io.annealdb.transfer.lines.ReadObserver;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class RestoredFiles {
                     copy(pinned, intake, found, observer::read);
                 } catch (DamagedException e) {
                     damaged.add(new PinnedFile(file.path(), file.bytes(), (int) found.getValue()));
+                } catch (NoSuchFileException e) {
+                    report(pinned, "it is gone");
                 } catch (IOException e) {
                     report(pinned, e.getMessage());
                 }
@@ -97,7 +100,13 @@ final class RestoredFiles {
         readAllFiles();
         shard.root(); // waits for the salvage
         long lost = before + rows - shard.rowCount();
-        return "about " + Units.count(lost) + " of its " + Units.count(rows, "row") + " are lost";
+        return lost == 0
+                ? "none of its rows is lost"
+                : "about "
+                        + Units.count(lost)
+                        + " of its "
+                        + Units.count(rows, "row")
+                        + " are lost";
     }
 
     private void readAllFiles() {

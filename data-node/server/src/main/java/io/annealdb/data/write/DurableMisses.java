@@ -1,5 +1,6 @@
 package io.annealdb.data.write;
 
+import com.google.common.util.concurrent.RateLimiter;
 import io.annealdb.data.hint.MissedWrites;
 import io.annealdb.data.hint.MissedWrites.Kept;
 import io.annealdb.data.image.ClusterView;
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 final class DurableMisses {
     private static final Logger LOG = LoggerFactory.getLogger(DurableMisses.class);
+
+    /** A failing disk fails every write: a line each ten seconds says so. */
+    private static final RateLimiter LINES = RateLimiter.create(0.1);
 
     /**
      * @param rows as acknowledged ones
@@ -81,12 +85,14 @@ final class DurableMisses {
     }
 
     private Noted lost(Miss miss, Throwable why) {
-        LOG.error(
-                "What {} misses of shard {} could be kept neither as a hint nor as a debt: {}."
-                        + " Look at this node's disk.",
-                cluster.image().nameOf(miss.owner.node),
-                miss.rows.shard(),
-                why.toString());
+        if (LINES.tryAcquire()) {
+            LOG.error(
+                    "What {} misses of shard {} could be kept neither as a hint nor as a debt: {}."
+                            + " Look at this node's disk.",
+                    cluster.image().nameOf(miss.owner.node),
+                    miss.rows.shard(),
+                    why.toString());
+        }
         return LOST;
     }
 }

@@ -179,7 +179,8 @@ final class HeldShards {
     private HeldShard openHeld(ShardList.Entry entry, boolean mayRest) throws IOException {
         ShardId id = entry.spec().id();
         try {
-            HeldShard shard = held(entry);
+            // An earlier attempt may have noted a loss in the list.
+            HeldShard shard = held(list.entry(id).orElse(entry));
             if (journal.mayHold(id) || entry.hasFolders() && !(mayRest && shard.restUnopened())) {
                 shard.opened();
                 shard.rest();

@@ -53,6 +53,7 @@ public final class ShardOpening {
     private SettlingKeeper keeper;
     private ShardHealth known;
     private boolean missing;
+    private boolean lossNoted;
     private Optional<DeleteLog> deleteLog = Optional.empty();
 
     /** No manifest says which log of deletes counts. */
@@ -173,6 +174,18 @@ public final class ShardOpening {
 
     /** A shard that this folder has held, in the condition that it was kept in. */
     public LocalShard open(List<Delete> keptDeletes) throws IOException {
+        try {
+            return openFolders(keptDeletes);
+        } catch (IOException | RuntimeException e) {
+            if (lossNoted && (missing || !damage.isEmpty())) {
+                // What showed the loss may be cleared away: the next opening would find none.
+                condition.lossKept(lostHealth(), lostWhy());
+            }
+            throw e;
+        }
+    }
+
+    private LocalShard openFolders(List<Delete> keptDeletes) throws IOException {
         known = condition.health();
         missing =
                 !directory.exists(dataFolder)
@@ -252,10 +265,18 @@ public final class ShardOpening {
 
     private void noteLoss() throws IOException {
         keeper.lost();
-        ShardHealth now = missing ? ShardHealth.MISSING : ShardHealth.DAMAGED;
         if (known == ShardHealth.WHOLE || missing && known != ShardHealth.MISSING) {
-            services.owner().keepHealth(spec, now, missing ? GONE : String.join("; ", damage));
+            services.owner().keepHealth(spec, lostHealth(), lostWhy());
         }
+        lossNoted = true;
+    }
+
+    private ShardHealth lostHealth() {
+        return missing ? ShardHealth.MISSING : ShardHealth.DAMAGED;
+    }
+
+    private String lostWhy() {
+        return missing ? GONE : String.join("; ", damage);
     }
 
     /** Files are opened before their shard; they speak to it later. */

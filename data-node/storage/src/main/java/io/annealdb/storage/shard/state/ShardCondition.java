@@ -68,6 +68,17 @@ public final class ShardCondition {
                 spec.id());
     }
 
+    /** A loss that is on disk already. A shard that is missing stays so. */
+    public synchronized void lossKept(ShardHealth kept, String why) {
+        LOG.error(
+                "Shard {} of database {} waits for a repair: {}.", spec.id(), spec.database(), why);
+        losses++;
+        if (health != ShardHealth.MISSING) {
+            health = kept;
+            trouble = why;
+        }
+    }
+
     /** Its content is not here; durable on return. */
     synchronized void missing(String why) throws IOException {
         losses++;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
+import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
@@ -106,12 +107,32 @@ class RottingFolderTest {
 
     private void steps(int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            despiteSeriesFiles(nextStep());
+            despiteSeriesFiles(withRefusal(nextStep()));
         }
     }
 
+    /** Sometimes the disk refuses one call, and the step is done again. */
+    private Step withRefusal(Step step) {
+        return () -> {
+            if (fixture.random.nextInt(3) == 0) {
+                fixture.disk.refuseOnceAfter(1 + fixture.random.nextInt(40));
+            }
+            try {
+                step.run();
+                return;
+            } catch (IOException | UncheckedIOException e) {
+                if (!fixture.disk.hasRefused()) {
+                    throw e;
+                }
+            } finally {
+                fixture.disk.refuseOnceAfter(Long.MAX_VALUE);
+            }
+            step.run();
+        };
+    }
+
     private Step nextStep() {
-        return switch (fixture.random.nextInt(12)) {
+        return switch (fixture.random.nextInt(14)) {
             case 0, 1, 2, 3 -> {
                 Rows rows = fixture.rows.mixed(1 + fixture.random.nextInt(30));
                 fixture.model.store(rows);
@@ -126,9 +147,25 @@ class RottingFolderTest {
             case 6 -> fixture.scheduler::runAll;
             case 7 -> () -> fixture.shard.compactFully();
             case 8 -> this::scrub;
-            case 9 -> fixture::restart;
-            default -> fixture::crash;
+            case 9 -> () -> start(fixture.engine::close);
+            case 10, 11 -> () -> ((HeldShard) fixture.shard).rest();
+            default -> () -> start(fixture.disk::crash);
         };
+    }
+
+    /** A start that the disk refuses is followed by another. */
+    private void start(Step stop) throws IOException {
+        try {
+            stop.run();
+            fixture.scheduler.forget();
+            fixture.open();
+        } catch (IOException | UncheckedIOException e) {
+            if (!fixture.disk.hasRefused()) {
+                throw e;
+            }
+            fixture.disk.refuseOnceAfter(Long.MAX_VALUE);
+            fixture.crash();
+        }
     }
 
     private Step noted(Step write) {
@@ -180,7 +217,10 @@ class RottingFolderTest {
             write.run();
         }
         fixture.shard.markWhole(fixture.shard.losses());
-        assertThat(fixture.shard.health()).isEqualTo(ShardHealth.WHOLE);
+        fixture.crash();
+        assertThat(fixture.shard.health())
+                .as(fixture.shard.trouble() + " after " + damaged)
+                .isEqualTo(ShardHealth.WHOLE);
         fixture.assertHolds();
     }
 }

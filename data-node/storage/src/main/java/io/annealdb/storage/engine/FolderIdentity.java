@@ -39,6 +39,10 @@ final class FolderIdentity implements Closeable {
         ShardList shards = root.exists(ShardList.NAME) ? readList(root) : null;
         if (id == null || shards == null) {
             if (shards == null) {
+                if (id != null) { // the old id must never be found beside an empty list
+                    root.remove(ID_NAME);
+                    root.forceFolder("");
+                }
                 shards = ShardList.create(root);
             }
             holdAsMissing(root, shards);

@@ -11,6 +11,7 @@ import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,6 +40,27 @@ class FailedOpeningTest {
         Shard shard = engine.openOrCreate(TestEngine.SPEC);
         shard.view().close();
         return shard;
+    }
+
+    @Test
+    void aFolderWithoutItsListGetsAnotherIdWheneverThePowerGoes() throws IOException {
+        boolean cut = true;
+        for (int step = 1; cut; step++) {
+            Fixture fixture = new Fixture(step);
+            fixture.engine.close();
+            fixture.disk.put(ShardList.NAME, new byte[64]);
+            fixture.disk.crashAfter(step);
+            try {
+                start(fixture);
+            } catch (IOException e) {
+                assertThat(fixture.disk.isOff()).isTrue();
+            }
+            cut = fixture.disk.isOff();
+            fixture.disk.crash();
+            assertThat(start(fixture).folderId())
+                    .as("step %d", step)
+                    .isNotEqualTo(fixture.engine.folderId());
+        }
     }
 
     @ParameterizedTest

@@ -87,6 +87,12 @@ final class Footer {
             throw new DamagedSeriesException(path, "does not end as a series file does");
         }
         if (bytes[BYTES - 1] > VERSION) {
+            // No checksum covers a later version: it is believed if both ends name it.
+            ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
+            file.read(0, head);
+            if (head.get(HEAD_BYTES - 1) != bytes[BYTES - 1]) {
+                throw new DamagedSeriesException(path, "begins and ends with different versions");
+            }
             throw new TooNewException(path, bytes[BYTES - 1], VERSION);
         }
         if (Checksum.get(bytes, PLACES_BYTES) != Checksum.of(bytes, 0, PLACES_BYTES)) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
-import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -232,13 +231,13 @@ class SeriesFileTest {
         }
         write("f.series", values);
         byte[] content = disk.contentOf("f.series");
-        for (int at = 5; at < content.length; at += 7) {
+        for (int at = 5; at < content.length; at += at < content.length - 20 ? 7 : 1) {
             byte[] changed = content.clone();
             changed[at] ^= 4;
             disk.put("g.series", changed);
             assertThatThrownBy(() -> SeriesFile.open(disk, "g.series", () -> {}).check())
                     .as("byte " + at)
-                    .isInstanceOfAny(DamagedSeriesException.class, TooNewException.class);
+                    .isInstanceOf(DamagedSeriesException.class);
         }
     }
 }

@@ -78,7 +78,22 @@ class RottingFolderTest {
         stop.run();
         fixture.scheduler.forget();
         damage();
+        if (fixture.random.nextBoolean()) {
+            startUntilThePowerGoes();
+        }
         despiteSeriesFiles(fixture::crash);
+    }
+
+    private void startUntilThePowerGoes() {
+        fixture.disk.crash();
+        fixture.disk.crashAfter(1 + fixture.random.nextInt(40));
+        try {
+            fixture.open();
+        } catch (IOException | UncheckedIOException e) {
+            assertThat(fixture.disk.isOff() || e.getMessage().contains(".series "))
+                    .as(e.toString())
+                    .isTrue();
+        }
     }
 
     private void damage() {

@@ -368,7 +368,7 @@ public final class ShardOpening {
                                 dataFolder,
                                 spec.grid(),
                                 manifest.deletes(),
-                                this::damaged);
+                                what -> deletesDamaged(what, manifest));
         deleteLog = Optional.of(deletes);
         if (orphaned || !deletes.damage().isEmpty()) {
             for (Delete kept : keptDeletes) {
@@ -377,6 +377,15 @@ public final class ShardOpening {
             deletes.force();
         }
         return deletes;
+    }
+
+    /**
+     * Deletes get other numbers when their log is written anew. Before that no file may count any
+     * as applied: the next opening finds a whole log, and would believe the old numbers.
+     */
+    private void deletesDamaged(String what, Manifest manifest) throws IOException {
+        damaged(what);
+        manifest.withNoDeleteApplied().replace(directory, dataFolder);
     }
 
     private ShardLog.Opened openLog(long firstSegment, Supplier<RecordScan.Visitor> replay)

@@ -3,14 +3,23 @@ package io.annealdb.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.codahale.metrics.MetricRegistry;
+import io.annealdb.points.Delete;
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.Stamp;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
+import io.annealdb.storage.ShardView;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.ShardReads;
 import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +69,40 @@ class FailedOpeningTest {
             assertThat(start(fixture).folderId())
                     .as("step %d", step)
                     .isNotEqualTo(fixture.engine.folderId());
+        }
+    }
+
+    private static Delete deleteOf(String measurement, int stamp) {
+        return new Delete(
+                new Stamp(stamp, 1, 1), new SeriesPredicate.MeasurementIs(measurement), 0, 9);
+    }
+
+    @Test
+    void deletesThatFollowALostOneStillHideRowsWheneverThePowerGoes() throws IOException {
+        boolean cut = true;
+        for (int step = 1; cut; step++) {
+            Fixture fixture = new Fixture(step);
+            fixture.shard.store(deleteOf("other", 1));
+            SeriesKey series = SeriesKey.of("m", Map.of());
+            Map<String, FieldValue> value = Map.of("v", new FieldValue.IntegerValue(1));
+            fixture.shard.store(Rows.builder().add(series, 5, new Stamp(2, 1, 1), value).build());
+            fixture.shard.flush();
+            fixture.shard.store(deleteOf("m", 3));
+            fixture.engine.close();
+            fixture.disk.flipBit(fixture.dataFolder() + "/deletes", 8 * 35);
+            fixture.disk.crashAfter(step);
+            try {
+                start(fixture);
+            } catch (IOException e) {
+                assertThat(fixture.disk.isOff()).isTrue();
+            }
+            cut = fixture.disk.isOff();
+            fixture.disk.crash();
+            Shard shard = opened(start(fixture));
+            shard.store(deleteOf("m", 3)); // as a repair does
+            try (ShardView view = shard.view()) {
+                assertThat(ShardReads.versions(view)).as("step %d", step).isEmpty();
+            }
         }
     }
 

@@ -71,6 +71,11 @@ public record Manifest(
         ChecksummedFile.replace(directory, folder, NAME, FORMAT, out.toBytes());
     }
 
+    public Manifest withNoDeleteApplied() {
+        List<Entry> all = files.stream().map(file -> file.withDeletesApplied(0)).toList();
+        return new Manifest(nextFile, firstSegment, deletes, journal, all);
+    }
+
     /**
      * @throws DamagedException if it is not whole
      */

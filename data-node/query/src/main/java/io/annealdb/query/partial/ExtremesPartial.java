@@ -38,7 +38,8 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
             SeriesKey series,
             long place,
             Object[] beside,
-            List<String> tags) {
+            List<String> tags)
+            implements Candidate {
         long heapBytes() {
             return POINT_BYTES
                     + Values.heapBytes(value)
@@ -375,15 +376,5 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
                     }
                 };
         return sort.sorted(bestOfEach, byValueAndTime);
-    }
-
-    @Override
-    long timeOf(Point point) {
-        return point.time();
-    }
-
-    @Override
-    Result resultOf(Point point) {
-        return new Result(point.value(), point.time(), point.beside());
     }
 }

@@ -43,9 +43,7 @@ final class MetRuns {
     }
 
     private SpilledBlocks write(Iterator<MetValue> sorted) {
-        SpilledBlocks.Writer run = new SpilledBlocks.Writer(spill, SpilledBlocks.BLOCK_BYTES);
-        sorted.forEachRemaining(value -> value.write(run.record()));
-        return run.end();
+        return new RecordSort<>(MetValue.FORM, spill).write(sorted);
     }
 
     /** Takes in the runs of the same statement. */

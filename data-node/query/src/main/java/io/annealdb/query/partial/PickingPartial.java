@@ -17,10 +17,8 @@ import java.util.Map;
  * A call that picks the best points of a bucket, up to a number. A subclass holds the candidates
  * that are in memory. Where more than {@link #HELD_POINTS_MAX} are wanted, candidates may also be
  * on disk, in the order in which they came, and are picked from by sorting there.
- *
- * @param <P> a candidate
  */
-abstract class PickingPartial<P> implements PartialAggregate {
+abstract class PickingPartial<P extends PickingPartial.Candidate> implements PartialAggregate {
     /** A slot is worth a write of its own from this part of what the statement may hold. */
     private static final int LONG_SHARE = 256;
 
@@ -29,6 +27,15 @@ abstract class PickingPartial<P> implements PartialAggregate {
 
     /** By slot: a candidate that is worse than this is not picked. */
     private final Map<Integer, P> floors = new HashMap<>();
+
+    /** A point that may be picked. */
+    interface Candidate {
+        Object value();
+
+        long time();
+
+        Object[] beside();
+    }
 
     /** The candidates of a slot that are on disk. */
     private static final class Spilled {
@@ -62,10 +69,6 @@ abstract class PickingPartial<P> implements PartialAggregate {
 
     /** The candidates that can be picked together, the best first. */
     abstract Iterator<P> ranked(Iterator<P> candidates, RecordSort<P> sort);
-
-    abstract Result resultOf(P point);
-
-    abstract long timeOf(P point);
 
     abstract void saveHeld(int slot, ByteWriter out);
 
@@ -131,10 +134,11 @@ abstract class PickingPartial<P> implements PartialAggregate {
     /** Finds the floor of a slot, so that most points to come are not written. */
     private void keepBest(int slot, Spilled here) {
         SpilledBlocks.Writer run = new SpilledBlocks.Writer(here.spill, SpilledBlocks.BLOCK_BYTES);
+        RecordForm<P> form = form();
         Iterator<P> best = best(slot, here);
         for (here.count = 0; best.hasNext(); ) {
             P next = best.next();
-            form().write(next, run.record());
+            form.write(next, run.record());
             if (++here.count == wanted) {
                 floor(slot, next);
             }
@@ -197,12 +201,13 @@ abstract class PickingPartial<P> implements PartialAggregate {
     /** By time; as in InfluxDB also where buckets go back in time. */
     @Override
     public final Iterator<Result> each(int slot) {
-        Comparator<P> byTime = Comparator.comparingLong(this::timeOf);
+        Comparator<P> byTime = Comparator.comparingLong(Candidate::time);
         Spilled here = spilled.get(slot);
         Iterator<P> picked =
                 here == null
                         ? bestHeld(slot).stream().sorted(byTime).iterator()
                         : new RecordSort<>(form(), here.spill).sorted(best(slot, here), byTime);
-        return Iterators.transform(picked, this::resultOf);
+        return Iterators.transform(
+                picked, point -> new Result(point.value(), point.time(), point.beside()));
     }
 }

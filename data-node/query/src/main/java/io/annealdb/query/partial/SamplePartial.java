@@ -20,7 +20,7 @@ final class SamplePartial extends PickingPartial<SamplePartial.Drawn> {
     /** Beyond twice those that are wanted, so many points are not worth a sort. */
     private static final int SPARE_POINTS = 8;
 
-    record Drawn(long lot, Object value, long time, Object[] beside) {
+    record Drawn(long lot, Object value, long time, Object[] beside) implements Candidate {
         long heapBytes() {
             return POINT_BYTES + Values.heapBytes(value) + Values.heapBytes(beside);
         }
@@ -197,15 +197,5 @@ final class SamplePartial extends PickingPartial<SamplePartial.Drawn> {
     @Override
     Iterator<Drawn> ranked(Iterator<Drawn> candidates, RecordSort<Drawn> sort) {
         return sort.sorted(candidates, BY_LOT);
-    }
-
-    @Override
-    long timeOf(Drawn point) {
-        return point.time();
-    }
-
-    @Override
-    Result resultOf(Drawn point) {
-        return new Result(point.value(), point.time(), point.beside());
     }
 }

@@ -17,11 +17,9 @@ import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.Closeable;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +52,6 @@ public final class SeriesIndex implements Closeable {
 
     /** Whoever brings series when so many times as many wait as should waits for their file. */
     private static final int WAITING_MAX = 4;
-
-    /** So many damaged files one caller waits for: a disk may spoil each new one too. */
-    private static final int REPAIRS_MAX = 8;
 
     private final Directory directory;
     private final EngineOptions options;
@@ -141,50 +136,13 @@ public final class SeriesIndex implements Closeable {
         return index;
     }
 
-    /** A series file that counts; empty if it is damaged: the shards name its series again. */
-    Optional<SeriesFile> openFile(String path, Runnable whenDamaged) throws IOException {
-        try {
-            return Optional.of(SeriesFile.open(directory, path, whenDamaged));
-        } catch (DamagedSeriesException | NoSuchFileException | FileNotFoundException e) {
-            LOG.warn("{} cannot be used ({}). {}", path, e.getMessage(), LOST);
-            return Optional.empty();
-        }
-    }
-
-    static void logRebuilt(SeriesFile damaged, SeriesFile whole) {
-        LOG.warn(
-                "{} was damaged and is rebuilt as {}. Nothing is lost; check the disk.",
-                damaged,
-                whole);
-    }
-
-    static void logLost(DamagedSeriesException why) {
-        LOG.error(
-                "{}, and cannot be rebuilt. Restart the node: until then what needs a series from"
-                        + " there fails. {}",
-                why.getMessage(),
-                LOST);
-    }
-
-    /** Waits for a damaged file to be rebuilt, or throws; never under the index's lock. */
-    private void repair(DamagedSeriesException damage, int attempt) {
-        try {
-            if (attempt < REPAIRS_MAX && packer.repair(damage.path())) {
-                return;
-            }
-        } catch (IOException e) {
-            damage.addSuppressed(e);
-        }
-        throw damage;
-    }
-
     /** The number of a key, which it is given if it has none. */
     public int idOf(SeriesKey key) {
         for (int attempt = 0; ; attempt++) {
             try {
                 return findOrAdd(key);
             } catch (DamagedSeriesException e) {
-                repair(e, attempt);
+                packer.awaitRepair(e, attempt);
             }
         }
     }
@@ -250,7 +208,7 @@ public final class SeriesIndex implements Closeable {
             try {
                 found = lookUp(count, keys.iterator());
             } catch (DamagedSeriesException e) {
-                repair(e, attempt++);
+                packer.awaitRepair(e, attempt++);
                 continue;
             }
             RoaringBitmap unknown = RoaringBitmap.bitmapOfUnordered(found.clone()); // sorts them

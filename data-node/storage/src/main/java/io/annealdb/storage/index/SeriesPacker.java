@@ -6,23 +6,33 @@ import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesFileMerge;
 import io.annealdb.storage.series.SeriesFileRebuild;
 import io.annealdb.storage.series.SeriesFileWriter;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.roaringbitmap.RoaringBitmap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Moves the newest series of a database from memory into a file, and merges files that have become
- * many. One does so at a time, beside all who ask and write; what they ask for stays where it is
- * until the file is on disk and {@link SeriesFolder} has named it.
+ * Writes the series files of a database: of the newest series, of files that have become many, and
+ * in the place of a damaged one. One does so at a time, beside all who ask and write; what they ask
+ * for stays where it is until the file is on disk and {@link SeriesFolder} has named it.
  */
 final class SeriesPacker {
+    private static final Logger LOG = LoggerFactory.getLogger(SeriesIndex.class);
+
+    /** So many damaged files one caller waits for: a disk may spoil each new one too. */
+    private static final int REPAIRS_MAX = 8;
+
     /** So many files of about one size are merged. */
     private static final int FILES_MAX = 8;
 
@@ -77,7 +87,7 @@ final class SeriesPacker {
     synchronized List<SeriesFile> openFiles() throws IOException {
         List<SeriesFile> files = new ArrayList<>();
         for (int number : folder.files()) {
-            index.openFile(folder.filePath(number), () -> noteDamage(number))
+            openFile(folder.filePath(number), () -> noteDamage(number))
                     .ifPresent(
                             file -> {
                                 names.put(file, number);
@@ -88,6 +98,16 @@ final class SeriesPacker {
             folder.noteLoss();
         }
         return files;
+    }
+
+    /** Empty if it is damaged: the shards name its series again. */
+    private Optional<SeriesFile> openFile(String path, Runnable whenDamaged) throws IOException {
+        try {
+            return Optional.of(SeriesFile.open(directory, path, whenDamaged));
+        } catch (DamagedSeriesException | NoSuchFileException | FileNotFoundException e) {
+            LOG.warn("{} cannot be used ({}). {}", path, e.getMessage(), SeriesIndex.LOST);
+            return Optional.empty();
+        }
     }
 
     /** Writes series that no log need name any more; they count once {@link #commit} says so. */
@@ -145,14 +165,24 @@ final class SeriesPacker {
     }
 
     /**
-     * Replaces the files in which damage was found.
+     * Returns once the file is rebuilt, else throws its damage; never under the index's lock.
      *
-     * @return whether that file is out of use
+     * @param attempt how often the caller has waited before
      */
-    synchronized boolean repair(String path) throws IOException {
-        repair();
+    synchronized void awaitRepair(DamagedSeriesException damage, int attempt) {
+        if (attempt >= REPAIRS_MAX) {
+            throw damage;
+        }
+        try {
+            repair();
+        } catch (IOException e) {
+            damage.addSuppressed(e);
+            throw damage;
+        }
         synchronized (index) {
-            return numbers.files().stream().noneMatch(file -> file.path().equals(path));
+            if (numbers.files().stream().anyMatch(file -> file.path().equals(damage.path()))) {
+                throw damage;
+            }
         }
     }
 
@@ -171,7 +201,10 @@ final class SeriesPacker {
                     new SeriesFileRebuild(file, REBUILD_BYTES_MAX, () -> stopped);
             SeriesFile whole = write(file.numbers().getCardinality(), rebuild::write);
             replace(List.of(file), whole, new RoaringBitmap());
-            SeriesIndex.logRebuilt(file, whole);
+            LOG.warn(
+                    "{} was damaged and is rebuilt as {}. Nothing is lost; check the disk.",
+                    file,
+                    whole);
         } catch (DamagedSeriesException e) {
             leaveOut(file, e);
         } catch (IOException | RuntimeException e) {
@@ -187,7 +220,11 @@ final class SeriesPacker {
         }
         damaged.add(file);
         folder.noteLoss();
-        SeriesIndex.logLost(why);
+        LOG.error(
+                "{}, and cannot be rebuilt. Restart the node: until then what needs a series from"
+                        + " there fails. {}",
+                why.getMessage(),
+                SeriesIndex.LOST);
         commit(files, folder.firstLog());
     }
 

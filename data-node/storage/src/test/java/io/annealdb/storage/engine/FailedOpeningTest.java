@@ -45,6 +45,19 @@ class FailedOpeningTest {
                 fixture.options, fixture.disk, () -> now, fixture.scheduler, new MetricRegistry());
     }
 
+    /** Returns whether it went before the start was over. */
+    private boolean startUntilThePowerGoes(Fixture fixture, int step) {
+        fixture.disk.crashAfter(step);
+        try {
+            start(fixture);
+        } catch (IOException e) {
+            assertThat(fixture.disk.isOff()).isTrue();
+        }
+        boolean cut = fixture.disk.isOff();
+        fixture.disk.crash();
+        return cut;
+    }
+
     private static Shard opened(LocalEngine engine) throws IOException {
         Shard shard = engine.openOrCreate(TestEngine.SPEC);
         shard.view().close();
@@ -58,14 +71,7 @@ class FailedOpeningTest {
             Fixture fixture = new Fixture(step);
             fixture.engine.close();
             fixture.disk.put(ShardList.NAME, new byte[64]);
-            fixture.disk.crashAfter(step);
-            try {
-                start(fixture);
-            } catch (IOException e) {
-                assertThat(fixture.disk.isOff()).isTrue();
-            }
-            cut = fixture.disk.isOff();
-            fixture.disk.crash();
+            cut = startUntilThePowerGoes(fixture, step);
             assertThat(start(fixture).folderId())
                     .as("step %d", step)
                     .isNotEqualTo(fixture.engine.folderId());
@@ -90,14 +96,7 @@ class FailedOpeningTest {
             fixture.shard.store(deleteOf("m", 3));
             fixture.engine.close();
             fixture.disk.flipBit(fixture.dataFolder() + "/deletes", 8 * 35);
-            fixture.disk.crashAfter(step);
-            try {
-                start(fixture);
-            } catch (IOException e) {
-                assertThat(fixture.disk.isOff()).isTrue();
-            }
-            cut = fixture.disk.isOff();
-            fixture.disk.crash();
+            cut = startUntilThePowerGoes(fixture, step);
             Shard shard = opened(start(fixture));
             shard.store(deleteOf("m", 3)); // as a repair does
             try (ShardView view = shard.view()) {

@@ -357,6 +357,16 @@ public final class SeriesIndex implements Closeable {
      *     one now
      */
     public Optional<String> admit(SeriesKey key, StorageLimits limits) {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return findOrAdmit(key, limits);
+            } catch (DamagedSeriesException e) {
+                packer.awaitRepair(e, attempt);
+            }
+        }
+    }
+
+    private Optional<String> findOrAdmit(SeriesKey key, StorageLimits limits) {
         if (heap.isFull() && find(key) < 0) {
             makeRoom();
         }

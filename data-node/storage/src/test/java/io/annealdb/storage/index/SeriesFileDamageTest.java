@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.series.DamagedSeriesException;
@@ -136,6 +137,13 @@ class SeriesFileDamageTest {
         for (int number = 0; number < SERIES; number++) {
             assertThat(index.idOf(keys.get(number))).isEqualTo(number);
         }
+    }
+
+    @Test
+    void soDoesOneWhoseSeriesAreLimited() throws IOException {
+        store(keys);
+        disk.flipBit(onlyFile(), 8 * IN_FIRST_KEYS);
+        assertThat(open().admit(keys.get(0), StorageLimits.NONE)).isEmpty();
     }
 
     @Test

@@ -67,6 +67,8 @@
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
     <surefire.version>3.6.1</surefire.version>
+    <!-- The last that runs on Java 17: see the profile java-25. -->
+    <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- Chronicle Map reaches into the JDK; the launcher, anneal, has the same flags. -->
     <chronicle.flags>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED</chronicle.flags>
@@ -246,7 +248,7 @@
           <configuration>
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
-              <googleJavaFormat><version>1.28.0</version><style>AOSP</style></googleJavaFormat>
+              <googleJavaFormat><version>${google-java-format.version}</version><style>AOSP</style></googleJavaFormat>
               <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
@@ -284,6 +286,17 @@
       <properties>
         <jdk.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdk.flags>
       </properties>
+    </profile>
+    <profile>
+      <id>java-25</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><google-java-format.version>1.30.0</google-java-format.version></properties>
+    </profile>
+    <profile>
+      <!-- The formatter uses the compiler's internals, which each JDK changes: the build must not depend on it there. -->
+      <id>java-26</id>
+      <activation><jdk>[26,)</jdk></activation>
+      <properties><spotless.check.skip>true</spotless.check.skip></properties>
     </profile>
     <profile>
       <!-- Only the tests that take about a minute each, most of them real processes under faults. .ci/run runs them. -->

@@ -50,9 +50,7 @@ final class ImportState {
 
     private void load(JsonNode saved) {
         saved.path("parts")
-                .fields()
-                .forEachRemaining(
-                        part -> done.put(Long.parseLong(part.getKey()), part.getValue().asLong()));
+                .forEachEntry((part, count) -> done.put(Long.parseLong(part), count.asLong()));
         saved.path("damaged").forEach(what -> damaged.add(what.asText()));
         for (JsonNode day : saved.path("days")) {
             Tally.Name name =

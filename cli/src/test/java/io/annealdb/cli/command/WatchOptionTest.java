@@ -95,6 +95,7 @@ class WatchOptionTest {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs")
     private int run(List<String> arguments, Supplier<Look>... looks) {
         Watching command = new Watching();
         new CommandLine(command, new CommandFactory(context))

@@ -102,7 +102,7 @@ class PreviewedRingTest {
 
     private Rows versions(NodeId owner, Map<SeriesKey, long[]> asked) {
         Rows.Builder out = Rows.builder();
-        try (ModelReplica.Snapshot snapshot = (ModelReplica.Snapshot) nodes.get(owner).snapshot()) {
+        try (ModelReplica.Snapshot snapshot = nodes.get(owner).snapshot()) {
             asked.forEach(
                     (series, times) -> {
                         for (long time : times) {

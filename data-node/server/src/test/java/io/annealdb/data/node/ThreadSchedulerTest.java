@@ -11,18 +11,15 @@ import org.junit.jupiter.api.Test;
 class ThreadSchedulerTest {
     private final AtomicBoolean full = new AtomicBoolean();
 
-    /** As the JVM does it where the limit of processes is reached. */
+    /**
+     * Throws what the JVM does at the limit of processes. Not from {@link Thread#start}: the pools
+     * of Java 21 pass it by.
+     */
     private Thread thread(Runnable task) {
-        Thread thread =
-                new Thread(task) {
-                    @Override
-                    public synchronized void start() {
-                        if (full.get()) {
-                            throw new OutOfMemoryError("unable to create native thread");
-                        }
-                        super.start();
-                    }
-                };
+        if (full.get()) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        Thread thread = new Thread(task);
         thread.setDaemon(true);
         return thread;
     }

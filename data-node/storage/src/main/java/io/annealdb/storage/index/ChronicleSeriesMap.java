@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.zip.CRC32C;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.compiler.CompilerUtils;
 
@@ -35,14 +36,14 @@ final class ChronicleSeriesMap implements SeriesMap {
                     "net.openhft.chronicle.core.internal.cleaner"
                             + ".ReflectionBasedByteBufferCleanerService");
 
-    private final ChronicleMap<byte[], Integer> map;
+    private final ChronicleMap<byte[], Long> map;
     private final long entriesMax;
     private final Hasher128 hasher;
 
     /** Counted here: the map would walk all of itself. */
     private long size;
 
-    private ChronicleSeriesMap(ChronicleMap<byte[], Integer> map, long entriesMax) {
+    private ChronicleSeriesMap(ChronicleMap<byte[], Long> map, long entriesMax) {
         this.map = map;
         this.hasher = Hashing.xxh3_128(new SecureRandom().nextLong());
         this.entriesMax = entriesMax;
@@ -51,8 +52,8 @@ final class ChronicleSeriesMap implements SeriesMap {
     /** Makes a map for so many entries in a file that is not there yet. */
     static ChronicleSeriesMap create(Path path, long entries) throws IOException {
         FLAG_ADVICE.setLevel(Level.OFF);
-        ChronicleMap<byte[], Integer> map =
-                ChronicleMap.of(byte[].class, Integer.class)
+        ChronicleMap<byte[], Long> map =
+                ChronicleMap.of(byte[].class, Long.class)
                         .name("series")
                         .constantKeySizeBySample(new byte[HASH_BYTES])
                         .entries(entries)
@@ -100,8 +101,19 @@ final class ChronicleSeriesMap implements SeriesMap {
 
     @Override
     public int get(SeriesKey key) {
-        Integer id = map.get(hash(key));
-        return id == null ? -1 : id;
+        byte[] hash = hash(key);
+        Long entry = map.get(hash);
+        return entry != null && entry == entry(hash, entry.intValue()) ? entry.intValue() : -1;
+    }
+
+    /** Pages come back from the disk unchecked: a changed number would be another series'. */
+    private static long entry(byte[] hash, int id) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(hash);
+        for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
+            checksum.update(id >>> shift);
+        }
+        return checksum.getValue() << Integer.SIZE | Integer.toUnsignedLong(id);
     }
 
     @Override
@@ -109,7 +121,8 @@ final class ChronicleSeriesMap implements SeriesMap {
         if (size >= entriesMax) {
             return false;
         }
-        size += map.put(hash(key), id) == null ? 1 : 0;
+        byte[] hash = hash(key);
+        size += map.put(hash, entry(hash, id)) == null ? 1 : 0;
         return true;
     }
 

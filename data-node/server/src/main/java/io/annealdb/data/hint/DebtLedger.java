@@ -90,7 +90,7 @@ public final class DebtLedger implements Closeable {
                                 unreadable[0] = true;
                             }
                         });
-        if (scan.damaged() || unreadable[0] || scan.goodEnd() == 0 && scan.size() > 0) {
+        if (scan.damaged() || unreadable[0] || scan.goodEnd() == 0) {
             directory.rename(FILE, FILE + ".damaged");
             LOG.error(
                     "{} is damaged and was set aside as {}.damaged; debts in the damaged part are"
@@ -124,16 +124,23 @@ public final class DebtLedger implements Closeable {
 
     /** Notes a debt; on disk when this returns. If it throws, the debt is kept in memory. */
     public void note(Debt debt) throws IOException {
+        note(List.of(debt));
+    }
+
+    /** The same of several, with one fsync. */
+    void note(List<Debt> some) throws IOException {
         RecordFile to;
-        long end;
+        long end = 0;
         synchronized (this) {
-            Debt all = debts.merge(debt.key(), debt, Debt::and);
-            boolean unkeptBefore = unkept;
-            unkept = true; // until it is in the file: a full disk must not make it forgotten
-            to = writable(unkeptBefore);
-            end = to.append(RecordFile.record(NOTED, all.encode()));
+            List<Debt> merged =
+                    some.stream().map(debt -> debts.merge(debt.key(), debt, Debt::and)).toList();
+            to = writable();
+            unkept = true; // until they are in the file: a full disk must not make them forgotten
+            for (Debt debt : merged) {
+                end = to.append(RecordFile.record(NOTED, debt.encode()));
+                records++;
+            }
             unkept = false;
-            records++;
         }
         to.force(end);
     }
@@ -162,7 +169,7 @@ public final class DebtLedger implements Closeable {
             ByteWriter out = new ByteWriter(20);
             out.writeUnsigned(shard.value());
             out.writeUnsigned(beforeMillis);
-            to = writable(unkept);
+            to = writable();
             end = to.append(RecordFile.record(PAID, out.toBytes()));
             records++;
             before -= debts.size();
@@ -183,22 +190,29 @@ public final class DebtLedger implements Closeable {
         }
     }
 
-    private RecordFile writable(boolean anew) throws IOException {
-        if (anew || file.broken() || records > debts.size() * 2 + SPENT_RECORDS_MAX) {
+    private RecordFile writable() throws IOException {
+        if (unkept || file.broken() || records > debts.size() * 2 + SPENT_RECORDS_MAX) {
             rewrite();
         }
         return file;
     }
 
+    /** If it fails, the name may be the new file's already: the old one takes no more records. */
     private void rewrite() throws IOException {
+        unkept = true;
         String beside = FILE + ".new";
         RecordFile next = RecordFile.create(directory, beside, FORMAT, 0, SyncObserver.PLAIN);
-        for (Debt debt : kept().toList()) {
-            next.append(RecordFile.record(NOTED, debt.encode()));
+        try {
+            for (Debt debt : kept().toList()) {
+                next.append(RecordFile.record(NOTED, debt.encode()));
+            }
+            next.force(next.size());
+            directory.rename(beside, FILE);
+            directory.forceFolder("");
+        } catch (IOException | RuntimeException e) {
+            next.close();
+            throw e;
         }
-        next.force(next.size());
-        directory.rename(beside, FILE);
-        directory.forceFolder("");
         RecordFile old = file;
         file = next;
         records = debts.size();
@@ -210,7 +224,7 @@ public final class DebtLedger implements Closeable {
 
     /** Writes down what the disk has refused before; to be called now and then. */
     public synchronized void keepRefused() {
-        unkept |= soon;
+        unkept |= soon || file.broken();
         soon = false;
         try {
             if (unkept) {

@@ -1,6 +1,7 @@
 package io.annealdb.data.hint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.annealdb.data.hint.Debt.Why;
 import io.annealdb.points.NodeId;
@@ -8,6 +9,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.disk.SimulatedDirectory.Crashed;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DebtLedgerTest {
@@ -50,6 +52,46 @@ class DebtLedgerTest {
         assertThat(ledger.debts()).isEmpty();
         disk.crash();
         assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(7, 10, 20, 100));
+    }
+
+    @Test
+    void aDebtIsKeptWhicheverCallOfARewriteWasRefusedBefore() throws Exception {
+        for (int call = 1; call < 12; call++) {
+            SimulatedDirectory refusing = new SimulatedDirectory(new Random(call));
+            DebtLedger ledger = DebtLedger.open(refusing);
+            ledger.note(debt(7, 10, 20, 100));
+            refusing.refuseOnceAfter(call);
+            catchThrowable(() -> ledger.forget(shard -> true));
+            refusing.refuseOnceAfter(Long.MAX_VALUE);
+
+            ledger.note(debt(8, 10, 20, 100));
+
+            assertThat(DebtLedger.open(refusing).debts())
+                    .as("call %d", call)
+                    .containsExactly(debt(8, 10, 20, 100));
+        }
+    }
+
+    @Test
+    void aFileThatWasEmptiedTakesDebtsAgain() throws Exception {
+        DebtLedger.open(disk).close();
+        disk.cut(DebtLedger.FILE, 0);
+
+        DebtLedger.open(disk).note(debt(7, 10, 20, 100));
+
+        assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(7, 10, 20, 100));
+    }
+
+    @Test
+    void manyDebtsTakeOneFsync() throws Exception {
+        DebtLedger ledger = DebtLedger.open(disk);
+        long before = disk.syncs();
+
+        ledger.note(IntStream.range(1, 500).mapToObj(shard -> debt(shard, 1, 2, 3)).toList());
+
+        assertThat(disk.syncs() - before).isEqualTo(1);
+        disk.crash();
+        assertThat(DebtLedger.open(disk).debts()).hasSize(499);
     }
 
     @Test

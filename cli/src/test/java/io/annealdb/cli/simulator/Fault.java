@@ -40,6 +40,8 @@ enum Fault {
     BIT_FLIPPED,
     /** A bit of another file of the data folder has flipped when its node starts. */
     FILE_DAMAGED,
+    /** A bit of a hint flips while it waits. */
+    HINT_DAMAGED,
 
     /** A database is dropped and made anew while a node is out of reach. */
     DATABASE_DROPPED,

@@ -38,7 +38,7 @@ final class Storm {
     /** For {@link LeaderClockJumps}, {@link OldMetadata} and {@link DatabaseUndropped}. */
     final Chance operators;
 
-    /** For {@link DamagedFile}, which comes upon some stories. */
+    /** For {@link DamagedFile} and {@link DamagedHints}, which come upon some stories. */
     final Chance damage;
 
     private final boolean damagesFiles;
@@ -104,6 +104,9 @@ final class Storm {
                     () -> strike(new Exhausted(), exhaustion));
         }
         strikeMeta(length);
+        if (plot != Plot.GENTLE && damage.in(0.4)) {
+            strikeLater(new DamagedHints(), damage);
+        }
         for (Strike strike : Strike.SELDOM) {
             if (seldom.in(0.15)) {
                 soon(
@@ -182,6 +185,11 @@ final class Storm {
         if (!up.isEmpty()) {
             strike.hit(chance.of(up), this);
         }
+    }
+
+    /** Upon any node, within some seconds. */
+    void strikeLater(Strike strike, Chance chance) {
+        soon(Duration.ofMillis(chance.between(100, 5_000)), () -> strike(strike, chance));
     }
 
     private void reviveTheDead() {

@@ -1,6 +1,7 @@
 package io.annealdb.data.hint;
 
 import io.annealdb.data.hint.HintQueue.Batch;
+import io.annealdb.data.hint.HintQueue.DamageListener;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DroppedInfo;
 import io.annealdb.storage.disk.Directory;
@@ -33,7 +34,9 @@ final class DroppedPoints implements Closeable {
 
     DroppedPoints(Directory directory, String folder, long segmentBytesMax, long batchBytes)
             throws IOException {
-        this.queue = HintQueue.open(directory, folder, UNBOUNDED, segmentBytesMax, what -> {});
+        this.queue =
+                HintQueue.open(
+                        directory, folder, UNBOUNDED, segmentBytesMax, DamageListener.ONLY_COPY);
         this.batchBytes = batchBytes;
     }
 

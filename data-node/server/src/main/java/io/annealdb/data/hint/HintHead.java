@@ -1,10 +1,13 @@
 package io.annealdb.data.hint;
 
 import io.annealdb.data.hint.HintQueue.Batch;
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.RecordFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -92,7 +95,11 @@ final class HintHead {
         return number == 0 ? firstStart : ends[number - 1] + RecordFile.RECORD_HEAD_BYTES;
     }
 
-    /** The first that are not confirmed: {@link HintQueue#next}. */
+    /**
+     * The first that are not confirmed: {@link HintQueue#next}.
+     *
+     * @throws DamagedException if the file does not have them as they were
+     */
     Batch next(long batchBytes, long expiredBefore) throws IOException {
         List<Hint> hints = new ArrayList<>();
         List<Hint> expired = new ArrayList<>();
@@ -123,7 +130,8 @@ final class HintHead {
     }
 
     /**
-     * The hints from that number on, one at least.
+     * The hints from that number on, one at least, each against its checksum: days may have passed
+     * since the segment was read, and a changed value would keep its stamp, and could win a repair.
      *
      * @param bytesMax of their records, after which no more are read
      */
@@ -132,15 +140,21 @@ final class HintHead {
         while (to < size && bytes(from, to) < bytesMax) {
             to++;
         }
-        int kindAt = start(from) - 1; // it stands before the payload
-        byte[] records = new byte[ends[to - 1] - kindAt];
+        int base = start(from) - RecordFile.RECORD_HEAD_BYTES;
+        byte[] records = new byte[ends[to - 1] - base];
         try (Directory.ReadFile file = directory.open(path)) {
-            file.read(kindAt, ByteBuffer.wrap(records));
+            file.read(base, ByteBuffer.wrap(records));
+        } catch (NoSuchFileException | EOFException e) {
+            throw new DamagedException(path + " was cut or removed");
         }
         List<Hint> hints = new ArrayList<>(to - from);
         for (int number = from; number < to; number++) {
-            int start = start(number) - kindAt;
-            hints.add(Hint.decode(records[start - 1], records, start, ends[number] - kindAt));
+            int start = start(number) - base;
+            int end = ends[number] - base;
+            if (!RecordFile.isRecord(records, start - RecordFile.RECORD_HEAD_BYTES, end)) {
+                throw new DamagedException(path + " is damaged at byte " + start(number));
+            }
+            hints.add(Hint.decode(records[start - 1], records, start, end));
         }
         return hints;
     }

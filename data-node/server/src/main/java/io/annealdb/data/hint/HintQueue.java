@@ -2,6 +2,7 @@ package io.annealdb.data.hint;
 
 import io.annealdb.data.hint.HintSegments.Written;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.log.RecordScan;
@@ -32,9 +33,18 @@ import org.slf4j.LoggerFactory;
 final class HintQueue implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HintQueue.class);
 
-    /** Told of hints that were in a queue and can no longer be read. */
+    /** Notified of hints that were in a queue and cannot be read. */
     interface DamageListener {
-        /** Must note durably what may be missing now. */
+        /** For points without a shard, which no other node has. */
+        DamageListener ONLY_COPY =
+                what ->
+                        LOG.error(
+                                "Some {} are lost. They were acknowledged at consistency any before"
+                                        + " their shard existed, so no repair brings them back:"
+                                        + " write them again if you can.",
+                                what);
+
+        /** Must note durably what may be missing, and log what that means. */
         void damaged(String what) throws IOException;
     }
 
@@ -132,19 +142,14 @@ final class HintQueue implements Closeable {
     private void salvage(HintSegment segment) throws IOException {
         damage.damaged("hints in " + segment.path());
         segments.endWriting(segment);
-        int[] good = {0};
-        segment.read(
-                (hint, start, end) -> {
-                    appendAgain(hint);
-                    good[0]++;
-                });
+        AppendedAgain good = new AppendedAgain();
+        segment.read((hint, start, end) -> good.add(hint));
+        good.fsync();
         segments.setAside(segment);
         LOG.error(
-                "{} is damaged and was set aside as {}.damaged; {} hints of it were kept. What may"
-                        + " be missing is recorded as a debt: run `anneal repair start`.",
+                "{} is damaged or gone; {} hints of it were kept. A damaged file stays, as *.damaged.",
                 segment.path(),
-                segment.fileName(),
-                good[0]);
+                good.count);
         bytes = Math.max(0, bytes - segment.bytes);
         points = Math.max(0, points - segment.points);
     }
@@ -166,14 +171,29 @@ final class HintQueue implements Closeable {
         written.force();
     }
 
-    /** Puts a hint that was taken already at the end of the queue, bounds or not; on disk. */
-    private void appendAgain(Hint hint) throws IOException {
-        byte[] record = RecordFile.record(hint.kind().code(), hint.encode());
-        Written written;
-        synchronized (this) {
-            written = write(record, hint);
+    /** Hints that the queue has taken before, at its end again whatever its bound. */
+    private final class AppendedAgain {
+        private int count;
+        private Written last;
+
+        void add(Hint hint) throws IOException {
+            byte[] record = RecordFile.record(hint.kind().code(), hint.encode());
+            Written before = last;
+            synchronized (HintQueue.this) {
+                last = write(record, hint);
+            }
+            count++;
+            if (before != null && before.file() != last.file()) {
+                before.force(); // throws if that segment has ended with a failed fsync
+            }
         }
-        written.force();
+
+        /** One for all of them. */
+        void fsync() throws IOException {
+            if (last != null) {
+                last.force();
+            }
+        }
     }
 
     private Written write(byte[] record, Hint hint) throws IOException {
@@ -201,7 +221,11 @@ final class HintQueue implements Closeable {
                 dropHead();
                 continue;
             }
-            return head.next(batchBytes, expiredBefore);
+            try {
+                return head.next(batchBytes, expiredBefore);
+            } catch (DamagedException e) {
+                salvageHead();
+            }
         }
         return new Batch(List.of(), List.of(), 0, 0, 0);
     }
@@ -215,19 +239,14 @@ final class HintQueue implements Closeable {
      * @throws MalformedException if it is none
      */
     boolean cut(Batch batch) throws IOException {
-        int[] pieces = {0};
+        AppendedAgain pieces = new AppendedAgain();
         if (batch.hints.size() == 1) {
-            batch.hints
-                    .get(0)
-                    .cut(
-                            piece -> {
-                                appendAgain(piece);
-                                pieces[0]++;
-                            });
+            batch.hints.get(0).cut(pieces::add);
         }
-        if (pieces[0] == 0) {
+        if (pieces.count == 0) {
             return false;
         }
+        pieces.fsync();
         confirm(batch);
         return true;
     }
@@ -240,11 +259,19 @@ final class HintQueue implements Closeable {
         segments.endWriting(first);
         HintHead loaded = new HintHead(directory, first.path());
         RecordScan scan = first.read(loaded::add);
-        if (scan.damaged() || scan.torn()) {
+        if (!scan.isWhole() || scan.size() != first.fileBytes) {
             salvage(first);
             return;
         }
         head = loaded;
+    }
+
+    /** Its confirmed hints are delivered once more. */
+    private void salvageHead() throws IOException {
+        bytes += head.bytes(0, head.confirmed());
+        points += head.points(0, head.confirmed());
+        head = null;
+        salvage(segments.oldest());
     }
 
     /** What {@link #next} returned has been delivered, or noted as a debt. */

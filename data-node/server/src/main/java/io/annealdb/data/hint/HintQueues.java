@@ -1,6 +1,7 @@
 package io.annealdb.data.hint;
 
 import com.codahale.metrics.MetricRegistry;
+import io.annealdb.data.hint.HintQueue.DamageListener;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.image.ClusterImage;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All hints on a node's disk. It knows nobody who writes or delivers them: it is there before them.
@@ -27,6 +30,7 @@ import java.util.stream.LongStream;
  * </pre>
  */
 public final class HintQueues implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(HintQueues.class);
     private static final String FOLDER = "hh";
     private static final String UNASSIGNED = FOLDER + "/unassigned";
     private static final long SEGMENT_BYTES = 8L << 20;
@@ -69,7 +73,9 @@ public final class HintQueues implements Closeable {
         this.clock = clock;
         aside = new AsideHints(directory, SEGMENT_BYTES, cluster, metrics);
         directory.makeFolder(FOLDER);
-        unassigned = HintQueue.open(directory, UNASSIGNED, bytesMax, SEGMENT_BYTES, what -> {});
+        unassigned =
+                HintQueue.open(
+                        directory, UNASSIGNED, bytesMax, SEGMENT_BYTES, DamageListener.ONLY_COPY);
         dropped =
                 new DroppedPoints(
                         directory, UNASSIGNED + "/dropped", SEGMENT_BYTES, settings.batchBytes());
@@ -105,17 +111,23 @@ public final class HintQueues implements Closeable {
 
     /** Of a damaged segment nobody knows what it held: every shard of the node is owed. */
     private void owedEverywhere(NodeId node) throws IOException {
-        for (ShardPlace place : cluster.image().shardsOf(node)) {
-            TimeRange range = place.group().range();
-            debts.note(
-                    new Debt(
-                            place.shard().id(),
-                            node,
-                            range.start(),
-                            range.end() - 1,
-                            Debt.Why.CORRUPT,
-                            clock.millis()));
-        }
+        ClusterImage image = cluster.image();
+        debts.note(image.shardsOf(node).stream().map(place -> owed(place, node)).toList());
+        LOG.error(
+                "Hints for {} are lost. Each of its shards has a debt, which the background repair"
+                        + " pays; or run `anneal repair start`.",
+                image.nameOf(node));
+    }
+
+    private Debt owed(ShardPlace place, NodeId node) {
+        TimeRange range = place.group().range();
+        return new Debt(
+                place.shard().id(),
+                node,
+                range.start(),
+                range.end() - 1,
+                Debt.Why.CORRUPT,
+                clock.millis());
     }
 
     /** As they are now, empty ones too. */

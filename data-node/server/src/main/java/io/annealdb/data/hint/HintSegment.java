@@ -77,8 +77,13 @@ final class HintSegment {
         return String.format("%016x", number) + SUM_SUFFIX;
     }
 
-    /** Reads its hints; counts them if they were not counted yet. */
+    /**
+     * Reads its hints; counts them if they were not counted yet. A file that is gone is damaged.
+     */
     RecordScan read(Reader reader) throws IOException {
+        if (!directory.exists(path())) {
+            return new RecordScan(0, 0, path() + " is gone", 0, 0);
+        }
         boolean count = hints == 0;
         boolean[] unreadable = {false};
         RecordScan scan =
@@ -172,12 +177,15 @@ final class HintSegment {
     /** Leaves the file there under a name that nobody reads. */
     void setAside() throws IOException {
         forget();
-        directory.rename(path(), path() + DAMAGED_SUFFIX);
+        if (directory.exists(path())) {
+            directory.rename(path(), path() + DAMAGED_SUFFIX);
+        }
         directory.forceFolder(folder);
     }
 
     /** Comes before the segment is removed or set aside: no summary outlives its segment. */
     private void forget() throws IOException {
+        directory.makeFolder(folder); // an operator may have removed it
         directory.remove(folder + "/" + sumName());
     }
 

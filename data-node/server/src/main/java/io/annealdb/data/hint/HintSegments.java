@@ -84,6 +84,7 @@ final class HintSegments {
      * begins it anew, under the same number.
      */
     private void begin() throws IOException {
+        directory.makeFolder(folder); // an operator may have removed it
         HintSegment last = segments.peekLast();
         if (unbegun == 0) {
             unbegun = last == null ? nextNumber() : last.number + 1;

@@ -155,13 +155,13 @@ public final class RecordFile implements Closeable {
         return out.toBytes();
     }
 
-    /** Whether bytes that were read again are still one record. */
-    public static boolean isRecord(byte[] bytes) {
-        int payload = bytes.length - RECORD_HEAD_BYTES;
-        ByteReader head = new ByteReader(bytes, 0, RECORD_HEAD_BYTES);
+    /** Whether bytes {@code [from, to)}, which were read again, are still one record. */
+    public static boolean isRecord(byte[] bytes, int from, int to) {
+        int payload = to - from - RECORD_HEAD_BYTES;
+        ByteReader head = new ByteReader(bytes, from, from + RECORD_HEAD_BYTES);
         return head.readInt() == MARK
                 && head.readInt() == payload
-                && head.readInt() == recordCrc(bytes, 0, payload);
+                && head.readInt() == recordCrc(bytes, from, payload);
     }
 
     /** Of the record that begins at an offset: over length, kind and payload. */

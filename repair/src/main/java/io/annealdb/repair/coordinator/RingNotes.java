@@ -5,6 +5,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.job.ShardCertificate;
+import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.roots.Gathering;
 import java.time.Instant;
@@ -50,6 +51,12 @@ record RingNotes(ShardOwners shards, ShardId shard) {
     String whyNotCertified(Gathering gathering, boolean someWhole, int rings) {
         if (!gathering.absent().isEmpty()) {
             return names(gathering.absent()) + " did not answer: nothing is certified";
+        }
+        for (OwnerRoot root : gathering.roots().values()) {
+            if (root.failed()) {
+                return "%s fails at its copy: %s. Look at its log and its disk"
+                        .formatted(name(root.owner()), root.trouble());
+            }
         }
         return someWhole
                 ? "the copies still differ after "

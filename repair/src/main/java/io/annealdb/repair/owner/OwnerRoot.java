@@ -42,6 +42,11 @@ public record OwnerRoot(
         return settling.open().isEmpty() ? Optional.of(root) : settling.rootAt();
     }
 
+    /** Whether the owner could not say what its copy holds; {@link #trouble} says why. */
+    public boolean failed() {
+        return root.equals(ShardRoot.untold(owner.value()));
+    }
+
     /** Whether this copy can make others whole: it never lost anything. */
     public boolean whole() {
         return health == ReplicaHealth.WHOLE;

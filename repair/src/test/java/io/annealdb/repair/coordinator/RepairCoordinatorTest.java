@@ -481,6 +481,17 @@ class RepairCoordinatorTest {
     }
 
     @Test
+    void anOwnerThatFailsAtItsCopyIsNamedWithItsError() {
+        TestCluster cluster = threeThatDiffer();
+        cluster.settling(2).failure = "No space left on device";
+        cluster.startJob(1, false);
+
+        assertThat(cluster.run().certified()).isFalse();
+        assertThat(cluster.repair().note())
+                .contains("2 fails at its copy: No space left on device");
+    }
+
+    @Test
     void aShardDroppedMeanwhileIsSkippedWithANote() {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);

@@ -5,6 +5,7 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.hop.ModelReplica;
 import io.annealdb.repair.job.ShardCertificate;
 import io.annealdb.repair.owner.OwnerRoot;
@@ -23,10 +24,17 @@ final class SettlingCopy {
     /** Whether images reach this owner. */
     boolean hears = true;
 
+    /** Why the owner cannot say what it holds; empty if it can. */
+    String failure = "";
+
     private long answeredAt;
     private ShardRoot answeredRoot;
 
     OwnerRoot answer(NodeId self, RootsQuestion question, RootsQuestion.Asked asked) {
+        if (!failure.isEmpty()) {
+            ShardRoot none = ShardRoot.untold(self.value());
+            return new OwnerRoot(self, ReplicaHealth.DAMAGED, none, 0, 0, failure);
+        }
         ShardRoot root = replica.rootWithout(asked.leaveOut());
         if (question.fenced()) {
             fence = Optional.of(question.repairId());

@@ -23,4 +23,10 @@ public interface ShardScrub {
      * anew, and nothing is lost.
      */
     Logs logs() throws IOException;
+
+    /**
+     * Looks for the names of the shard's files, which is cheap: an open file outlives its removal.
+     * What memory knows is written anew; without a block file the shard is damaged or missing.
+     */
+    void checkPresence() throws IOException;
 }

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Any file but a block file is damaged, under a running engine or between two starts. Damage to a
- * file that holds no data costs none; no damage costs a block file; a shard that misses anything
- * says so, and what other owners send makes it whole.
+ * Any file but a block file is damaged, under a running engine or between two starts, or a shard's
+ * folder is removed under it. Damage to a file that holds no data costs none; no damage costs a
+ * block file; a shard that misses anything says so, and what other owners send makes it whole.
  */
 class RottingFolderTest {
     private static final String RECORD_MARK = (char) 0xAB + "rec";
@@ -64,7 +64,7 @@ class RottingFolderTest {
             folder = fixture.engine.folderId();
             steps(10);
             switch (fixture.random.nextInt(3)) {
-                case 0 -> damage();
+                case 0 -> damageOrRemove();
                 case 1 -> startAfter(fixture.disk::crash);
                 default -> startAfter(fixture.engine::close);
             }
@@ -94,6 +94,19 @@ class RottingFolderTest {
                     .as(e.toString())
                     .isTrue();
         }
+    }
+
+    private void damageOrRemove() throws IOException {
+        if (fixture.random.nextBoolean()) {
+            damage();
+            return;
+        }
+        String data = fixture.dataFolder();
+        List<String> paths =
+                List.of(data, data + "/manifest", data + "/deletes", fixture.logFolder());
+        damaged = paths.get(fixture.random.nextInt(paths.size()));
+        fixture.disk.remove(damaged);
+        despiteSeriesFiles(withRefusal(() -> fixture.shard.scrub().checkPresence()));
     }
 
     private void damage() {
@@ -213,7 +226,9 @@ class RottingFolderTest {
 
     private void check() throws IOException {
         fixture.shard.view().close(); // a closed shard finds damage when it is opened
-        assertThat(fixture.shard.trouble()).as(damaged).doesNotContain(".block");
+        if (!damaged.equals(fixture.dataFolder())) {
+            assertThat(fixture.shard.trouble()).as(damaged).doesNotContain(".block");
+        }
         if (damaged.startsWith("series/") || damaged.endsWith(".subcells")) {
             assertThat(fixture.shard.health()).as(damaged).isEqualTo(ShardHealth.WHOLE);
         }

@@ -51,6 +51,9 @@ final class OwnRoots {
         try {
             copies.knowOwners(asked.shard(), asked.ownerEpoch());
             shard = copies.find(asked.shard());
+            if (shard.isPresent()) {
+                shard.get().scrub().checkPresence();
+            }
         } catch (IOException e) {
             return new OwnerRoot(self, ReplicaHealth.DAMAGED, untold(), 0, 0, e.getMessage());
         }

@@ -5,6 +5,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardHealth;
+import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.Quarantine;
 import io.annealdb.storage.log.ChecksummedFile;
@@ -25,10 +26,12 @@ final class FolderIdentity implements Closeable {
     private static final String ID_NAME = "node.id";
     private static final LogFormat FORMAT = new LogFormat("ANID", 1);
 
+    private final Directory root;
     private final UUID id;
     private final ShardList shards;
 
-    private FolderIdentity(UUID id, ShardList shards) {
+    private FolderIdentity(Directory root, UUID id, ShardList shards) {
+        this.root = root;
         this.id = id;
         this.shards = shards;
     }
@@ -49,7 +52,7 @@ final class FolderIdentity implements Closeable {
             id = UUID.randomUUID();
             writeId(root, id);
         }
-        return new FolderIdentity(id, shards);
+        return new FolderIdentity(root, id, shards);
     }
 
     /** Meta will know this folder as a new one: so what it holds from before is missing (O2). */
@@ -63,13 +66,17 @@ final class FolderIdentity implements Closeable {
 
     private static UUID readId(Directory root) throws IOException {
         try {
-            byte[] payload = ChecksummedFile.read(root, ID_NAME, FORMAT);
-            ByteReader in = new ByteReader(payload, 0, payload.length);
-            return new UUID(in.readLong(), in.readLong());
+            return storedId(root);
         } catch (DamagedException | MalformedException e) {
             setAside(root, ID_NAME, e);
             return null;
         }
+    }
+
+    private static UUID storedId(Directory root) throws IOException {
+        byte[] payload = ChecksummedFile.read(root, ID_NAME, FORMAT);
+        ByteReader in = new ByteReader(payload, 0, payload.length);
+        return new UUID(in.readLong(), in.readLong());
     }
 
     private static ShardList readList(Directory root) throws IOException {
@@ -96,6 +103,33 @@ final class FolderIdentity implements Closeable {
         out.writeLong(id.getMostSignificantBits());
         out.writeLong(id.getLeastSignificantBits());
         ChecksummedFile.replace(root, "", ID_NAME, FORMAT, out.toBytes());
+    }
+
+    /** Whether neither file is there: the folder was emptied, or its volume is not mounted. */
+    boolean isGone() throws IOException {
+        return !root.exists(ID_NAME) && !root.exists(ShardList.NAME);
+    }
+
+    /**
+     * Reads both files again, and writes anew what is damaged or gone: without them the next start
+     * would count every shard as missing.
+     */
+    void repair() throws IOException {
+        if (shards.repair()) {
+            LOG.warn("{} was damaged or removed, and is written anew.", ShardList.NAME);
+        }
+        if (!isIdWhole()) {
+            writeId(root, id);
+            LOG.warn("{} was damaged or removed, and is written anew.", ID_NAME);
+        }
+    }
+
+    private boolean isIdWhole() throws IOException {
+        try {
+            return root.exists(ID_NAME) && storedId(root).equals(id);
+        } catch (DamagedException | MalformedException | TooNewException e) {
+            return false;
+        }
     }
 
     UUID id() {

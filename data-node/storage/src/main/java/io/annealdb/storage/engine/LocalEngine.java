@@ -82,6 +82,7 @@ public final class LocalEngine implements Engine {
     private final SeriesHeap seriesHeap;
     private Scheduler.Task idleFlushes = () -> {};
     private final ColdMerges coldMerges;
+    private final FolderWatch folderWatch;
     private Scheduler.Task rests = () -> {};
     private Scheduler.Task seriesSweeps = () -> {};
     private Scheduler.Task roomMaking = () -> {};
@@ -138,6 +139,7 @@ public final class LocalEngine implements Engine {
                 new ShardRemoval(
                         root, clock, identity.shards(), shards, databases, dropped, orphans, gate);
         this.coldMerges = new ColdMerges(shards.all(), options.coldAfter(), clock, metrics);
+        this.folderWatch = new FolderWatch(identity, journal, shards.all(), gate, metrics);
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
         registry.gauge("storage.series.heap.ratio", () -> (Gauge<Double>) seriesHeap::ratio);
@@ -257,6 +259,7 @@ public final class LocalEngine implements Engine {
         ShardChecks.checkSome(shards.all(), metrics);
         coldMerges.look();
         gate.lookIfReadOnly();
+        folderWatch.look();
     }
 
     @Override
@@ -437,6 +440,7 @@ public final class LocalEngine implements Engine {
         shortage.stop();
         idleFlushes.cancel();
         rests.cancel();
+        folderWatch.close();
         seriesSweeps.cancel();
         roomMaking.cancel();
         FirstFailure failure = new FirstFailure();

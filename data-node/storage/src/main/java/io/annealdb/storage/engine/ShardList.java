@@ -141,6 +141,19 @@ public final class ShardList implements Closeable {
         return list;
     }
 
+    /**
+     * Reads the file again; one that is not whole is written anew.
+     *
+     * @return whether it was not whole
+     */
+    synchronized boolean repair() throws IOException {
+        boolean whole = log.isWhole(root, NAME, LogFormat.SHARD_LIST);
+        if (!whole) {
+            rewrite();
+        }
+        return !whole;
+    }
+
     /** Puts a new file in the place of the old one, which counts until then. */
     private void rewrite() throws IOException {
         String beside = NAME + ".tmp";

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  *   open ◀─▶ cache full: above its limit, and it cannot be flushed; looked at again a second later
  *     ▲
  *     ├────▶ heap full: as long as {@link HeapShortage} says
+ *     ├────▶ folder gone: until the node is started again
  *     └────▶ read-only: less room on the disk than must stay free; open again an eighth above that
  * </pre>
  *
@@ -45,6 +46,7 @@ final class WriteGate {
     private long sinceLook;
     private boolean readOnly;
     private volatile String refusal = "";
+    private volatile String folderGone = "";
 
     WriteGate(
             Directory root,
@@ -95,9 +97,25 @@ final class WriteGate {
         }
     }
 
+    /** What is written would not be found by a start. */
+    void folderIsGone() {
+        if (!isFolderGone()) {
+            folderGone =
+                    "the data folder "
+                            + root
+                            + " was emptied or unmounted while the node ran. Stop the node, put the"
+                            + " folder back if you can, and start it: a repair fills what is missing.";
+            LOG.error("{}", folderGone);
+        }
+    }
+
+    boolean isFolderGone() {
+        return !folderGone.isEmpty();
+    }
+
     /** As of the last look; empty if there is none. */
     String standingRefusal() {
-        String ofDisk = refusal;
+        String ofDisk = isFolderGone() ? folderGone : refusal;
         return ofDisk.isEmpty() ? heap.refusal() : ofDisk;
     }
 
@@ -136,6 +154,9 @@ final class WriteGate {
 
     /** Nothing may be written any more that is not needed to keep what was acknowledged. */
     void checkRoom(long bytes) throws IOException {
+        if (isFolderGone()) {
+            throw new IOException(folderGone);
+        }
         if (options.limits().freeBytesMin() == 0) {
             return;
         }

@@ -295,6 +295,20 @@ public final class Journal implements Closeable {
         }
     }
 
+    /**
+     * Goes on in a new segment if somebody has removed any.
+     *
+     * @return whether that was so: then rows that are in no block file may be in memory alone
+     */
+    public synchronized boolean continueAfterRemoval() throws IOException {
+        boolean removed = log.missesSegment();
+        if (removed) {
+            log.continueAfterRemoval();
+            dropUnneeded();
+        }
+        return removed;
+    }
+
     /** {@link #NOTHING} if no shard needs any. */
     public synchronized long oldestNeeded() {
         return needed.isEmpty() ? NOTHING : needed.firstKey();

@@ -2,10 +2,13 @@ package io.annealdb.storage.log;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -309,6 +312,22 @@ public final class RecordFile implements Closeable {
     void seal() throws IOException {
         sealed.countDown();
         force(size());
+    }
+
+    /**
+     * Reads the file again; under the lock of those who append.
+     *
+     * @param name its path, which a rename may have changed
+     * @return false if it is gone, or misses any record that was appended
+     */
+    public boolean isWhole(Directory directory, String name, LogFormat format) throws IOException {
+        try {
+            RecordScan scan =
+                    RecordScan.scan(directory, name, format, (kind, payload, position) -> {});
+            return !scan.damaged() && scan.goodEnd() >= size();
+        } catch (TooNewException | FileNotFoundException | NoSuchFileException e) {
+            return false; // this very process has written it
+        }
     }
 
     /** Whether a write or a force failed, so that the next record needs a new file. */

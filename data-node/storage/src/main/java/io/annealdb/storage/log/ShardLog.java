@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -342,11 +343,33 @@ public final class ShardLog implements Closeable {
             active.file.force(active.file.size()); // a manifest is going to name it
             return active.number;
         }
+        replaceActive();
+        return active.number;
+    }
+
+    /** Whether somebody has removed a segment that counts. */
+    public boolean missesSegment() throws IOException {
+        Set<Long> present = numbers(directory, folder).boxed().collect(Collectors.toSet());
+        return active != null && !present.contains(active.number)
+                || old.stream().anyMatch(segment -> !present.contains(segment.number));
+    }
+
+    /** Sees to it that records go into a file that has not been removed. */
+    public void continueAfterRemoval() throws IOException {
+        directory.makeFolder(folder);
+        lastWasRead = false;
+        if (active == null) {
+            begin();
+        } else if (!directory.exists(active.path)) {
+            replaceActive();
+        }
+    }
+
+    private void replaceActive() throws IOException {
         Segment full = active;
         lastEnd = sealed(full.file);
         begin();
         old.add(new Segment(full.number, full.path, full.file.size(), full.file, false));
-        return active.number;
     }
 
     /**

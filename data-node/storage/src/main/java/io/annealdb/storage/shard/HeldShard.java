@@ -23,6 +23,7 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardCondition;
+import io.annealdb.storage.shard.state.ShardFiles;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -505,6 +506,30 @@ public final class HeldShard implements Shard {
         @Override
         public Logs logs() throws IOException {
             return use(shard -> shard.scrub().logs());
+        }
+
+        @Override
+        public void checkPresence() throws IOException {
+            LocalShard shard = open;
+            if (shard != null) {
+                shard.scrub().checkPresence();
+            } else if (rest.files() > 0 && blockFilesPresent() < rest.files()) {
+                openToFindLoss();
+            }
+        }
+
+        private long blockFilesPresent() throws IOException {
+            return services.root().list(ShardFolders.dataFolder(spec)).stream()
+                    .filter(name -> name.endsWith(ShardFiles.SUFFIX))
+                    .count();
+        }
+
+        private void openToFindLoss() throws IOException {
+            synchronized (HeldShard.this) {
+                if (!gone) {
+                    lookAndRest(shard -> shard);
+                }
+            }
         }
     }
 

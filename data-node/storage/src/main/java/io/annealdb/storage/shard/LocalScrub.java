@@ -104,9 +104,47 @@ final class LocalScrub implements ShardScrub {
         try {
             return shard.isClosed()
                     ? new Logs(segments.bytes(), damaged)
-                    : new Logs(segments.bytes() + deleteBytes(), damaged + mend());
+                    : new Logs(segments.bytes() + deleteBytes(), damaged + repairSmallFiles());
         } finally {
             shard.maintenance().unlock();
+        }
+    }
+
+    @Override
+    public void checkPresence() throws IOException {
+        if (!shard.hasFolders() || shard.isClosed() || Removals.in(shard).isEmpty()) {
+            return;
+        }
+        Removals removals;
+        shard.maintenance().lock();
+        try {
+            removals = shard.isClosed() ? Removals.NONE : Removals.in(shard);
+            if (removals.data()) {
+                shard.services().root().makeFolder(shard.files().folder());
+                removals.blockFiles().forEach(file -> file.damaged("it was removed"));
+                repairSmallFiles();
+            }
+            if (removals.log()) {
+                continueLog();
+            }
+        } finally {
+            shard.maintenance().unlock();
+        }
+        if (removals.log()) {
+            upkeep.checkpoint();
+        }
+    }
+
+    private void continueLog() throws IOException {
+        LOG.warn(
+                "{}: its log was removed. Its rows are in memory too; they are written into a block"
+                        + " file, and nothing is lost.",
+                shard);
+        shard.lock().lock();
+        try {
+            shard.log().continueAfterRemoval();
+        } finally {
+            shard.lock().unlock();
         }
     }
 
@@ -119,19 +157,21 @@ final class LocalScrub implements ShardScrub {
         }
     }
 
-    private int mend() throws IOException {
+    private int repairSmallFiles() throws IOException {
         int damaged = 0;
         shard.lock().lock();
         try {
-            if (shard.deleteLog().mend()) {
-                LOG.warn("{}: its log of deletes was damaged, and is written anew.", shard);
+            if (shard.deleteLog().repair()) {
+                LOG.warn(
+                        "{}: its log of deletes was damaged or removed, and is written anew.",
+                        shard);
                 damaged++;
             }
         } finally {
             shard.lock().unlock();
         }
-        if (shard.files().mendManifest()) {
-            LOG.warn("{}: its manifest was damaged, and is written anew.", shard);
+        if (shard.files().repairManifest()) {
+            LOG.warn("{}: its manifest was damaged or removed, and is written anew.", shard);
             damaged++;
         }
         return damaged;

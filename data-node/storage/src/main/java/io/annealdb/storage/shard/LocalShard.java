@@ -294,6 +294,7 @@ public final class LocalShard implements Shard {
                         highestStamp(),
                         bytes(),
                         rowCount(),
+                        state.files().files().size(),
                         knownSeries(),
                         upkeep.isDone());
         try {

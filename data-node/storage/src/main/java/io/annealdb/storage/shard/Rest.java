@@ -12,6 +12,7 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param root empty if it was not asked for since the shard was last changed
  * @param deletes whether it has any
+ * @param files how many block files it has
  * @param series their numbers; empty if they were not asked for since the shard was opened
  * @param merged whether even a cold shard would have no files merged, and no deletes purged
  */
@@ -23,6 +24,7 @@ record Rest(
         Stamp highest,
         long bytes,
         long rows,
+        int files,
         Optional<RoaringBitmap> series,
         boolean merged) {
     /** Of a shard that has nothing. */
@@ -33,6 +35,7 @@ record Rest(
                     Optional.empty(),
                     SettledCells.NONE,
                     Stamp.NONE,
+                    0,
                     0,
                     0,
                     Optional.of(new RoaringBitmap()),

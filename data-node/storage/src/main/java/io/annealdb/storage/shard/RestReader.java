@@ -87,6 +87,7 @@ final class RestReader {
                         highest,
                         bytes,
                         rows,
+                        manifest.files().size(),
                         Optional.empty(),
                         manifest.files().size() <= 1 && !anySettled(settling.settled())));
     }

@@ -180,6 +180,11 @@ public final class DamageWatch implements BlockFile.Observer {
         }
     }
 
+    /** Whether the file was found damaged, and is about to be set aside. */
+    public synchronized boolean isCondemned(BlockFile file) {
+        return condemned.contains(file);
+    }
+
     synchronized boolean isIdle() {
         return condemned.isEmpty();
     }

@@ -12,9 +12,7 @@ import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.log.RecordScan;
 import java.io.Closeable;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -288,19 +286,8 @@ public final class DeleteLog implements Closeable {
      *
      * @return whether it was not whole
      */
-    public boolean mend() throws IOException {
-        boolean whole;
-        try {
-            RecordScan scan =
-                    RecordScan.scan(
-                            directory,
-                            path(),
-                            LogFormat.DELETE_LOG,
-                            (kind, payload, position) -> {});
-            whole = !scan.damaged() && scan.goodEnd() >= log.size();
-        } catch (TooNewException | FileNotFoundException | NoSuchFileException e) {
-            whole = false; // this very process has written it
-        }
+    public boolean repair() throws IOException {
+        boolean whole = log.isWhole(directory, path(), LogFormat.DELETE_LOG);
         if (!whole) {
             rewrite();
         }

@@ -248,7 +248,7 @@ public final class ShardFiles implements Closeable {
      *
      * @return whether it was not
      */
-    public synchronized boolean mendManifest() throws IOException {
+    public synchronized boolean repairManifest() throws IOException {
         boolean whole;
         try {
             whole = Manifest.read(directory, folder).equals(manifest);

@@ -35,7 +35,7 @@ class DeleteLogTest {
                             TestEngine.GRID,
                             why -> {});
             disk.flipBit("d/deletes", 8 * 30);
-            assertThatThrownBy(log::mend).hasMessage("a test");
+            assertThatThrownBy(log::repair).hasMessage("a test");
             log.add(second);
             log.force();
             disk.crash();

@@ -182,6 +182,7 @@ final class CallSelect extends SelectRun {
             if (!e.isTooCostly()) {
                 throw e;
             }
+            asked.requireAsPlanned(reads.get(0).sources());
             SeriesGroups all = new SeriesGroups(reads, bound, shards, context);
             if (all.keys().size() > CUT_MAX) {
                 throw e;
@@ -256,6 +257,8 @@ final class CallSelect extends SelectRun {
             return true;
         } catch (ShardTotals.OutdatedPlanException e) {
             return false;
+        } finally {
+            asked.planned(""); // parts of time are read later, when nobody can plan again
         }
     }
 

@@ -83,10 +83,26 @@ final class ShardTotals {
             Question.Totals question,
             GroupTotals out) {
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
-        if (!planned.isEmpty()
-                || several.size() > 1 && Iterables.any(several, shards::isElsewhere)) {
-            askForLittle(several, question, totals);
+        try {
+            if (!planned.isEmpty()
+                    || several.size() > 1 && Iterables.any(several, shards::isElsewhere)) {
+                askForLittle(several, question, totals);
+            }
+            mergeInOrder(several, sequence, question, totals, out);
+        } finally {
+            totals.values().forEach(GroupTotals::close); // the statement may try another way
         }
+    }
+
+    /**
+     * @param totals of the shards that have answered already; those that are merged are taken out
+     */
+    private void mergeInOrder(
+            List<ShardSource> several,
+            ShardSequence sequence,
+            Question.Totals question,
+            Map<ShardSource, GroupTotals> totals,
+            GroupTotals out) {
         List<ShardSource> large = Each.filter(several, shard -> !totals.containsKey(shard));
         Prefetch prefetch = shards.prefetch(large, question);
         try (prefetch) {
@@ -102,13 +118,13 @@ final class ShardTotals {
     }
 
     /** Shards that were not read may have got a field that the answer would have shown. */
-    private void requireAsPlanned(List<ShardSource> unread) {
+    void requireAsPlanned(List<? extends SeriesSource> unread) {
         if (planned.isEmpty()) {
             return;
         }
         Set<ShardSource> changed = new HashSet<>();
         shards.ask(
-                unread,
+                Each.map(unread, ShardSource.class::cast),
                 new Question.Fields(planned),
                 (shard, fields) -> {
                     if (!shards.isAsPlanned(shard, fields)) {

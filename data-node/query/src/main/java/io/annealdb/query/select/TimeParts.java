@@ -2,6 +2,7 @@ package io.annealdb.query.select;
 
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
+import com.google.common.math.LongMath;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -39,6 +40,9 @@ final class TimeParts {
 
     private static final int PART_SHARE = 8;
 
+    /** After a part that took less than this share of its room the next is twice as long. */
+    private static final int SPARSE_SHARE = 4;
+
     /** Several calls go through the parts side by side, and one of them may be ahead. */
     private static final int KEPT = 2;
 
@@ -52,6 +56,7 @@ final class TimeParts {
     private final Map<Part, GroupTotals> kept = new LinkedHashMap<>();
     private GroupTotals edges; // the first and the last value of each call; null at first
     private long buckets = Long.MAX_VALUE; // that the next part has at most
+    private boolean sparse; // whether what was read last took little of its room
 
     /**
      * @param what of which {@link #canCut} is true
@@ -101,7 +106,9 @@ final class TimeParts {
     private GroupTotals read(Aggregation some, int share) {
         PartRoom room = new PartRoom(context.room().share() / share);
         try {
-            return read.apply(some, room);
+            GroupTotals totals = read.apply(some, room);
+            sparse = room.bytes < room.bytesMax / SPARSE_SHARE;
+            return totals;
         } catch (RuntimeException e) {
             room.release();
             throw e;
@@ -226,10 +233,14 @@ final class TimeParts {
     /** Reads as much of what is left as memory has room for. */
     private GroupTotals cut(Part left) {
         while (true) {
+            context.checkCancelled();
             Part part = first(left);
             try {
                 GroupTotals totals = keep(part, read(part));
                 parts.add(part);
+                if (sparse) { // else years without values would take millions of parts
+                    buckets = LongMath.saturatedMultiply(buckets, 2);
+                }
                 return totals;
             } catch (QueryException e) {
                 if (!e.isTooCostly() || buckets == 1) {
@@ -240,17 +251,23 @@ final class TimeParts {
         }
     }
 
-    /** The first buckets of what is left, in the order of the answer. */
+    /**
+     * The first buckets of what is left, in the order of the answer. Never beyond it: the bounds of
+     * a part take the place of the statement's.
+     */
     private Part first(Part left) {
         TimeBuckets cut = what.times().buckets();
-        buckets = Math.min(buckets, (left.max - left.min) / cut.interval() + 1);
-        long others = (buckets - 1) * cut.interval();
+        long others = LongMath.saturatedSubtract(left.max, left.min) / cut.interval();
+        buckets = Math.min(buckets - 1, others) + 1;
+        long reach = (buckets - 1) * cut.interval();
         if (what.times().ascending()) {
-            long last = cut.start(left.min) + others;
-            return last < left.max ? new Part(left.min, cut.end(last) - 1) : left;
+            long last = cut.start(left.min) + reach;
+            return last < left.max
+                    ? new Part(left.min, Math.min(left.max, cut.end(last) - 1))
+                    : left;
         }
-        long first = cut.start(left.max) - others;
-        return first > left.min ? new Part(cut.start(first), left.max) : left;
+        long first = cut.start(left.max) - reach;
+        return first > left.min ? new Part(Math.max(left.min, cut.start(first)), left.max) : left;
     }
 
     private GroupTotals keep(Part part, GroupTotals totals) {

@@ -40,7 +40,10 @@ public final class HeldBytes {
 
     /** It is garbage from here on. */
     public void release() {
-        holding.accept(-notified);
+        long bytes = notified;
         notified = 0;
+        if (bytes > 0) { // a notice of 0 would ask whether to go on, and may throw
+            holding.accept(-bytes);
+        }
     }
 }

@@ -197,22 +197,20 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Takes in what other rows come to, and closes that. */
     public void merge(GroupTotals others) {
-        if (others.isEmpty()) {
-            others.close();
-            return;
+        try (others) {
+            if (others.isEmpty()) {
+                return;
+            }
+            if (others.runs != null) {
+                mergeRuns(others);
+            }
+            if (groups != null && groups.size() > 0 || closed || beside.ofSubquery()) {
+                merge(others.groups());
+                return;
+            }
+            groups = others.groups();
         }
-        if (others.runs != null) {
-            mergeRuns(others);
-        }
-        if ((groups == null || groups.size() == 0) && !closed && !beside.ofSubquery()) {
-            HeldGroups known = others.groups();
-            others.close();
-            groups = known;
-            notice();
-            return;
-        }
-        merge(others.groups());
-        others.close();
+        notice(); // after they have stopped counting there
     }
 
     private void mergeRuns(GroupTotals others) {

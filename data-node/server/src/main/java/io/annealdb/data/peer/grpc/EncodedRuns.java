@@ -47,7 +47,12 @@ final class EncodedRuns implements Iterator<byte[]>, AutoCloseable {
 
     /** Results of groups, encoded as they are sent, and held until then. */
     static EncodedRuns of(GroupTotals totals) {
-        return new EncodedRuns(totals.encode(ScanAnswer.CHUNK_BYTES), totals::close);
+        try {
+            return new EncodedRuns(totals.encode(ScanAnswer.CHUNK_BYTES), totals::close);
+        } catch (RuntimeException | Error e) { // those on disk are merged at once
+            totals.close();
+            throw e;
+        }
     }
 
     /**

@@ -88,6 +88,24 @@ class ServedTotalsTest {
         assertThat(heldHere).hasValue(0);
     }
 
+    /** As the holding of a read does whose caller has gone. */
+    private static GroupTotals cancelled(Runnable release) {
+        Holding throwing =
+                bytes -> {
+                    throw new QueryException("query interrupted");
+                };
+        return new GroupTotals(LAST, throwing).whenClosed(release);
+    }
+
+    @Test
+    void theReadOfACallerThatHasGoneIsReleased() {
+        AtomicLong released = new AtomicLong();
+
+        cancelled(released::incrementAndGet).close();
+
+        assertThat(released).hasValue(1);
+    }
+
     @Test
     void whoHasNoRoomForThemEndsAndThePeerLetsGo() throws Exception {
         QueryMemory little = new QueryMemory(50 * GROUPS, 0);

@@ -83,6 +83,9 @@ public final class ContinuousQuery {
                         ? statement.resampleForNs()
                         : Math.max(interval, every);
         long start = buckets.start(next + interval - span - 1);
+        if (ranTo != 0) { // where EVERY is no multiple of the interval, one would be left out
+            start = Math.min(start, buckets.start(ranTo));
+        }
         long end = buckets.start(now + interval - Math.min(interval, every));
         if (end <= start) {
             return Optional.empty();

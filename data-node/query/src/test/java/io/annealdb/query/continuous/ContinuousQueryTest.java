@@ -94,6 +94,22 @@ class ContinuousQueryTest {
         assertThat(covered).isGreaterThanOrEqualTo(at("13:18:00"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"7m", "10m", "15m", "25m", "30m"})
+    void runsOnTimeLeaveOutNoInterval(String every) {
+        ContinuousQuery query = query("RESAMPLE EVERY " + every, "time(10m)");
+        long ranTo = at("00:00:00");
+        long covered = ranTo;
+        for (long now = ranTo; now < at("06:00:00"); now += 60 * S) {
+            for (ContinuousQuery.Run run : query.due(0, ranTo, now, MAX).stream().toList()) {
+                assertThat(run.start()).isLessThanOrEqualTo(covered);
+                covered = run.end();
+                ranTo = run.to();
+            }
+        }
+        assertThat(covered).isGreaterThanOrEqualTo(at("05:20:00"));
+    }
+
     @Test
     void aRunSelectsItsTimeAndKeepsTheOtherConditions() {
         ContinuousQuery query =

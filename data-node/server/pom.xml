@@ -17,6 +17,7 @@
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-cluster</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-transport-netty</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId></dependency>
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-jvm</artifactId></dependency>

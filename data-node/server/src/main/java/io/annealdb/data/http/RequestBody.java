@@ -1,10 +1,10 @@
 package io.annealdb.data.http;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
  * A request's body, read to its end into memory: unpacked if it says so, bounded packed and
@@ -49,7 +49,7 @@ final class RequestBody implements AutoCloseable {
                     packed || announced < 0
                             ? FIRST_BYTES
                             : (int) Math.min(announced + 1, BELIEVED_BYTES_MAX));
-            try (InputStream in = new Bounded(exchange, bytesMax)) {
+            try (Bounded in = new Bounded(exchange, bytesMax)) {
                 if (packed) {
                     body.unpack(exchange, in, bytesMax);
                 } else {
@@ -72,13 +72,21 @@ final class RequestBody implements AutoCloseable {
         return length;
     }
 
-    private void unpack(Exchange exchange, InputStream in, int bytesMax) throws IOException {
-        try (GZIPInputStream unpacked = new GZIPInputStream(in, GZIP_BUFFER)) {
+    /** Not by the JDK's stream: it takes a pause or damage between two members for the end. */
+    private void unpack(Exchange exchange, Bounded in, int bytesMax) throws IOException {
+        try (InputStream unpacked =
+                GzipCompressorInputStream.builder()
+                        .setInputStream(new BufferedInputStream(in, GZIP_BUFFER))
+                        .setDecompressConcatenated(true)
+                        .get()) {
             readAll(exchange, unpacked, bytesMax);
-        } catch (ZipException e) {
-            throw new Refusal(400, "gzip: invalid header or checksum");
         } catch (EOFException e) {
             throw new Refusal(400, "unexpected EOF");
+        } catch (IOException e) {
+            if (in.failed) {
+                throw e;
+            }
+            throw new Refusal(400, "gzip: invalid header or checksum");
         }
     }
 
@@ -132,6 +140,7 @@ final class RequestBody implements AutoCloseable {
         private final Exchange exchange;
         private final InputStream in;
         private long left;
+        private boolean failed;
 
         Bounded(Exchange exchange, int bytesMax) {
             this.exchange = exchange;
@@ -147,7 +156,9 @@ final class RequestBody implements AutoCloseable {
 
         @Override
         public int read(byte[] into, int from, int length) throws IOException {
+            failed = true;
             int read = in.read(into, from, length);
+            failed = false;
             left -= Math.max(0, read);
             if (left < 0) {
                 throw tooLarge(exchange);

@@ -3,6 +3,7 @@ package io.annealdb.data.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.WriteOutcome;
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -229,13 +231,31 @@ class WriteEndpointTest {
         assertThat(api.written).hasSize(2).allMatch(written -> written.rows().size() == 2);
     }
 
+    /** The first ends inside a line, and with a read of the body. */
+    @Test
+    void allMembersOfGzipAreUnpacked() throws IOException {
+        byte[] first = gzip("m v=1");
+        byte[] second = gzip("2 1\nm v=3 2");
+        HttpRequest.BodyPublisher chunks =
+                HttpRequest.BodyPublishers.ofByteArrays(List.of(first, second));
+
+        assertDone(
+                api.send(
+                        api.request("/write?db=db")
+                                .header("Content-Encoding", "gzip")
+                                .POST(chunks)));
+
+        assertThat(api.written).singleElement().matches(written -> written.rows().size() == 2);
+    }
+
     @Test
     void whatIsNotGzipIsRefused() throws IOException {
         byte[] torn = gzip("m v=1 1");
         for (byte[] body :
                 List.of(
                         "m v=1 and more".getBytes(StandardCharsets.UTF_8),
-                        java.util.Arrays.copyOf(torn, torn.length - 9))) {
+                        Arrays.copyOf(torn, torn.length - 9),
+                        Bytes.concat(torn, Arrays.copyOfRange(torn, 1, torn.length)))) {
             HttpResponse<String> reply =
                     api.send(
                             api.request("/write?db=db")

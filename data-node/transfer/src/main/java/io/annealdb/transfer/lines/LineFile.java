@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
  * A file of line protocol, plain, gzip or zstd, as it is or as {@code influx_inspect export} writes
@@ -61,7 +61,11 @@ public final class LineFile {
         in.reset();
         int begin = magic.length < 4 ? 0 : (magic[0] & 0xFF) << 8 | magic[1] & 0xFF;
         if (begin == 0x1F8B) {
-            return new GZIPInputStream(in, READ_BYTES);
+            // The JDK's stream takes a pause or damage between two members for the end.
+            return GzipCompressorInputStream.builder()
+                    .setInputStream(in)
+                    .setDecompressConcatenated(true)
+                    .get();
         }
         boolean zstd = begin == 0x28B5 && magic[2] == 0x2F && (magic[3] & 0xFF) == 0xFD;
         return zstd ? new ZstdInputStream(in).setContinuous(false) : in;

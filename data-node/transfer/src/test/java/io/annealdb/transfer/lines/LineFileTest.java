@@ -8,6 +8,8 @@ import io.annealdb.points.line.LineBuffer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,19 @@ class LineFileTest {
             zip.write(text.getBytes(StandardCharsets.UTF_8));
         }
         return out.toByteArray();
+    }
+
+    /** A pipe that is empty for a moment says that nothing is available. */
+    @Test
+    void allMembersOfGzipAreReadFromAPipe() throws IOException {
+        InputStream pipe =
+                new SequenceInputStream(
+                        new ByteArrayInputStream(gzip("kiln temp=1 1\n")),
+                        new ByteArrayInputStream(gzip("kiln temp=2 2\n")));
+
+        new LineFile(pipe, "plant", "", visitor, 1 << 20).read();
+
+        assertThat(found).containsExactly("plant.: kiln temp=1 1\nkiln temp=2 2\n");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.annealdb.points.line.ParsedLines;
 import io.annealdb.query.ast.SelectStatement;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads bodies of Prometheus; what is wrong with one is a refusal. */
 final class PrometheusBody {
@@ -38,7 +39,7 @@ final class PrometheusBody {
     ParsedLines points(byte[] body, int length) {
         RemoteWrite.Samples samples = orRefused(() -> RemoteWrite.samples(body, length, bytesMax));
         if (samples.histograms() == 0) {
-            return new ParsedLines(samples.rows(), List.of(), List.of());
+            return new ParsedLines(samples.rows(), samples.refused(), List.of());
         }
         String why =
                 samples.histograms()
@@ -47,7 +48,8 @@ final class PrometheusBody {
         if (samples.rows().isEmpty()) {
             throw new Refusal(415, why);
         }
-        return new ParsedLines(samples.rows(), List.of(why), List.of());
+        List<String> refused = Stream.concat(Stream.of(why), samples.refused().stream()).toList();
+        return new ParsedLines(samples.rows(), refused, List.of());
     }
 
     List<SelectStatement> statements(byte[] body, int length) {

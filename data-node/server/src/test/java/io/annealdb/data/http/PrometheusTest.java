@@ -121,6 +121,27 @@ class PrometheusTest {
     }
 
     @Test
+    void whatWouldBeStoredAsSomethingElseIsNamedAndTheRestStored() {
+        Sample inMicroseconds = Sample.newBuilder().setTimeMs(1_798_400_000_000_000L).build();
+        WriteRequest request =
+                WriteRequest.newBuilder()
+                        .addSeries(up(1).toBuilder().addLabels(label("disk", "C:\\")))
+                        .addSeries(up(1).toBuilder().addLabels(label("volume", "C:\\")))
+                        .addSeries(up(2).toBuilder().addSamples(inMicroseconds))
+                        .build();
+
+        HttpResponse<byte[]> reply =
+                post("/api/v1/prom/write?db=db", packed(request.toByteArray()));
+
+        assertThat(reply.statusCode()).isEqualTo(400);
+        assertThat(reply.body()).asString().contains("backslash", "1 samples", "outside");
+        Rows rows = api.written.get(0).rows();
+        assertThat(rows.size()).isEqualTo(2);
+        assertThat(rows.series(0).tag("volume")).isEqualTo("C:\\");
+        assertThat(rows.value(1, 0)).isEqualTo(new FieldValue.FloatValue(2));
+    }
+
+    @Test
     void aFormThatIsNotTakenIsToldByItsHeaders() {
         HttpRequest.Builder request =
                 api.request("/api/v1/prom/write?db=db")

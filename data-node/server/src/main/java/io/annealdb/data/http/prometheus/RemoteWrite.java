@@ -3,28 +3,16 @@ package io.annealdb.data.http.prometheus;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.WireFormat;
-import io.annealdb.points.FieldType;
 import io.annealdb.points.Rows;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.Shape;
-import io.annealdb.points.Stamp;
-import io.annealdb.proto.prometheus.Label;
-import io.annealdb.proto.prometheus.Sample;
 import io.annealdb.proto.prometheus.Series;
 import io.annealdb.proto.prometheus.WriteRequest;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Samples to points: a metric is a measurement, its labels are tags, the value is a field. */
 public final class RemoteWrite {
     static final String METRIC = "__name__";
     static final String FIELD = "value";
-
-    private static final String WITHOUT_METRIC = "prom_metric_not_specified";
-    private static final long NS_PER_MS = 1_000_000;
-    private static final Shape SHAPE = new Shape(List.of(new Shape.Column(FIELD, FieldType.FLOAT)));
 
     /** Numbers of fields that Prometheus' messages may have, and ours have not. */
     private static final int SERIES_OF_VERSION_2 = 5;
@@ -56,8 +44,9 @@ public final class RemoteWrite {
      * What can be stored of a message.
      *
      * @param histograms native ones: InfluxDB's fields have no place for them
+     * @param refused what else was left out, in words
      */
-    public record Samples(Rows rows, int histograms) {}
+    public record Samples(Rows rows, int histograms, List<String> refused) {}
 
     /**
      * Samples that are no finite number are left out, as InfluxDB does: Prometheus marks with them
@@ -81,9 +70,7 @@ public final class RemoteWrite {
 
     /** Series by series: the objects of a whole message take twenty times its size. */
     private static Samples samples(CodedInputStream message) throws IOException {
-        Rows.Builder rows = Rows.builder();
-        int shape = rows.shape(SHAPE);
-        int stamp = rows.stamp(Stamp.NONE);
+        SampleRows rows = new SampleRows();
         int histograms = 0;
         for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
             int field = WireFormat.getTagFieldNumber(tag);
@@ -96,29 +83,11 @@ public final class RemoteWrite {
                         message.readMessage(
                                 Series.parser(), ExtensionRegistryLite.getEmptyRegistry());
                 histograms += series.getUnknownFields().hasField(HISTOGRAMS) ? 1 : 0;
-                add(series, rows, shape, stamp);
+                rows.add(series);
             } else if (!message.skipField(tag)) {
                 throw new IOException("a group ends that has not begun");
             }
         }
-        return new Samples(rows.build(), histograms);
-    }
-
-    private static void add(Series series, Rows.Builder rows, int shape, int stamp) {
-        int key = rows.series(key(series));
-        for (Sample sample : series.getSamplesList()) {
-            if (Double.isFinite(sample.getValue())) {
-                rows.row(key, sample.getTimeMs() * NS_PER_MS, shape, stamp)
-                        .value(Double.doubleToRawLongBits(sample.getValue()));
-            }
-        }
-    }
-
-    private static SeriesKey key(Series series) {
-        Map<String, String> tags = new HashMap<>();
-        for (Label label : series.getLabelsList()) {
-            tags.put(label.getName(), label.getValue());
-        }
-        return SeriesKey.of(tags.getOrDefault(METRIC, WITHOUT_METRIC), tags);
+        return new Samples(rows.build(), histograms, rows.refused());
     }
 }

@@ -49,7 +49,7 @@ public final class KeysInMemory {
         return numbers.isEmpty() || numbers.first() >= first && numbers.last() < first + size;
     }
 
-    boolean has(int number) {
+    public boolean has(int number) {
         return number >= first && number < first + size;
     }
 

@@ -144,7 +144,9 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (known.hasAll(found)) {
             newestKeys = known;
             int[] ids = new SeriesOrder(known::key).of(found.toArray(), snapshot.files());
-            return new ListedCandidates(ids, known::key, found);
+            // Searches in files ask for the keys of other series too, which may be older.
+            return new ListedCandidates(
+                    ids, id -> known.has(id) ? known.key(id) : index.key(id), found);
         }
         return new WalkedCandidates(index, listing(), found, snapshot.files());
     }

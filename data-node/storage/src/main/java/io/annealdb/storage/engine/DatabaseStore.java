@@ -55,7 +55,11 @@ final class DatabaseStore implements Closeable {
         try {
             SeriesMapKeeper maps = new SeriesMapKeeper(root, folder, index, scheduler, metrics);
             DeleteLog deletes = deletes(root, folder, database);
-            return new DatabaseStore(index, maps, deletes, new SeriesSweep(index, clock));
+            SeriesSweep sweep = new SeriesSweep(index, clock);
+            if (options.limits().seriesMax() > 0 || options.limits().valuesPerTagMax() > 0) {
+                sweep.makeDue(); // files name series that are gone, and they would count
+            }
+            return new DatabaseStore(index, maps, deletes, sweep);
         } catch (IOException | RuntimeException e) {
             index.close();
             throw e;

@@ -155,7 +155,14 @@ public final class LocalEngine implements Engine {
 
     private void merge(ShardId id, Merge merge) {
         try {
-            shards.get(List.of(id)).get(0).merge(merge);
+            HeldShard shard = shards.get(List.of(id)).get(0);
+            boolean purges = merge == Merge.FULL && shard.hasDeletes();
+            shard.merge(merge);
+            if (purges) {
+                databases
+                        .known(shard.spec().database())
+                        .ifPresent(store -> store.sweep().makeDue());
+            }
         } catch (IOException | UncheckedIOException e) {
             if (!closed && shards.get(id).isPresent()) {
                 metrics.failures.inc();
@@ -233,7 +240,7 @@ public final class LocalEngine implements Engine {
         }
     }
 
-    private void sweepSeriesIfDue() {
+    void sweepSeriesIfDue() {
         databases.sweepsDue().forEach(this::sweepSeries);
     }
 

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets series of a database go that none of its shards holds, soon after a shard was dropped; files
- * that name them are written anew a while later. For one thread at a time.
+ * Lets series of a database go that none of its shards holds, soon after a shard was dropped or
+ * deleted points were purged; files that name them are written anew a while later. For one thread
+ * at a time.
  */
 final class SeriesSweep {
     private static final Logger LOG = LoggerFactory.getLogger(SeriesSweep.class);
@@ -25,7 +26,7 @@ final class SeriesSweep {
 
     private final SeriesIndex index;
     private final InstantSource clock;
-    private volatile boolean dropped;
+    private volatile boolean due;
     private long sweptAt;
 
     /** Whether files may name series that are gone. */
@@ -36,13 +37,13 @@ final class SeriesSweep {
         this.clock = clock;
     }
 
-    /** A shard is gone. */
-    void shardDropped() {
-        dropped = true;
+    /** Series may be gone. */
+    void makeDue() {
+        due = true;
     }
 
     boolean isDue() {
-        return dropped || named && isLongAgo();
+        return due || named && isLongAgo();
     }
 
     private boolean isLongAgo() {
@@ -51,7 +52,7 @@ final class SeriesSweep {
 
     /** Called while no shard of the database is being made: those that are opened later count. */
     void begin() {
-        dropped = false;
+        due = false;
         index.beginSweep();
     }
 
@@ -64,11 +65,11 @@ final class SeriesSweep {
             for (HeldShard shard : shards) {
                 held.or(shard.seriesIds());
             }
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.info(
                     "Series that are gone stay, since a shard does not say its: {}",
                     e.getMessage());
-            dropped = true;
+            due = true;
             return;
         }
         if (named && isLongAgo()) {
@@ -76,7 +77,7 @@ final class SeriesSweep {
         }
         int gone = index.endSweep(held);
         if (gone > 0) {
-            LOG.info("{} series are gone with their shards, {} are left.", gone, index.size());
+            LOG.info("{} series are gone with their points, {} are left.", gone, index.size());
             named = true;
             sweptAt = clock.millis();
         }

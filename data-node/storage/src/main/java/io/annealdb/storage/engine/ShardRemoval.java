@@ -123,7 +123,7 @@ final class ShardRemoval {
             closing.of(shard.get());
         }
         ShardSpec spec = entry.get().spec();
-        databases.known(spec.database()).ifPresent(store -> store.sweep().shardDropped());
+        databases.known(spec.database()).ifPresent(store -> store.sweep().makeDue());
         folders.of(ShardFolders.dataFolder(spec), ShardFolders.logFolder(spec));
         shards.forget(id);
     }

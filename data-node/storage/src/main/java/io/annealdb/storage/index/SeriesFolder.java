@@ -35,6 +35,9 @@ final class SeriesFolder {
     private static final String FILE_SUFFIX = ".series";
     private static final String FIRST_LOG = "series.log";
 
+    /** A series that is gone keeps its number; a start leaves room for 268 million more. */
+    private static final int RENUMBERED_ABOVE = Integer.MAX_VALUE - (1 << 28);
+
     private final Directory directory;
     private final String folder;
     private int nextFile = 1;
@@ -63,15 +66,25 @@ final class SeriesFolder {
         } catch (NoSuchFileException | FileNotFoundException e) {
             // It is new, or no series has left the log yet.
         } catch (DamagedException | MalformedException e) {
-            found.files.clear();
-            found.firstLog = 0;
-            found.firstFree = 0;
-            found.meaning = 0;
+            found.forgetFiles();
             LOG.warn("{}: {}. {}", path, e.getMessage(), SeriesIndex.LOST);
             Quarantine.take(directory, folder, NAME);
         }
+        if (found.firstFree > RENUMBERED_ABOVE) {
+            LOG.warn("{}: numbers run out, and are given anew. {}", folder, SeriesIndex.LOST);
+            directory.remove(path);
+            found.force();
+            found.forgetFiles();
+        }
         found.sweep();
         return found;
+    }
+
+    private void forgetFiles() {
+        files.clear();
+        firstLog = 0;
+        firstFree = 0;
+        meaning = 0;
     }
 
     private void read(ChecksummedFile.Content content) {

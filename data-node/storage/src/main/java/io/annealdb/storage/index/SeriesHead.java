@@ -39,6 +39,11 @@ final class SeriesHead implements SeriesSet {
         return keys.hasRoom() && postings.hasRoom();
     }
 
+    /** Whether there is a number for one more: none is given twice. */
+    boolean hasNumber() {
+        return end() < Integer.MAX_VALUE;
+    }
+
     int size() {
         return keys.size();
     }

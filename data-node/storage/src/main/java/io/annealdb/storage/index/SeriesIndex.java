@@ -175,6 +175,13 @@ public final class SeriesIndex implements Closeable {
     }
 
     private int append(SeriesKey key) {
+        if (!numbers.newest().hasNumber()) {
+            throw new UncheckedIOException(
+                    new IOException(
+                            folder
+                                    + " has no number left for a new series. Restart the node: it"
+                                    + " numbers the series that are left anew."));
+        }
         if (!numbers.newest().hasRoom()) {
             throw new UncheckedIOException(
                     new IOException("a new series finds no room: the newest go into no file"));

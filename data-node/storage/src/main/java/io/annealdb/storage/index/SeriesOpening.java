@@ -5,6 +5,7 @@ import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.RecordScan;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,28 @@ final class SeriesOpening {
     }
 
     void open() throws IOException {
-        files = packer.openFiles();
+        List<SeriesFile> committed = List.copyOf(packer.openFiles());
+        RecordScan last = readLogs(committed);
+        if (damaged || overlong) {
+            if (hasLeft()) {
+                removeOldLogs();
+                return;
+            }
+            // A later commit would name the new files beside the logs that have the same series.
+            full = true;
+            last = readLogs(committed);
+        }
+        log =
+                last != null && last.goodEnd() > 0
+                        ? SeriesLog.resume(directory, folder.logPath(lastLog), last, keys)
+                        : create(lastLog);
+    }
+
+    /**
+     * @return of the last one; null if there is none
+     */
+    private RecordScan readLogs(List<SeriesFile> committed) throws IOException {
+        files = new ArrayList<>(committed);
         head = new SeriesHead(Math.max(folder.firstFree(), SeriesPacker.end(files)));
         lastLog = folder.firstLog();
         RecordScan last = null;
@@ -54,13 +76,7 @@ final class SeriesOpening {
             last = read(number);
             lastLog = number;
         }
-        if ((damaged || overlong) && hasLeft()) {
-            return;
-        }
-        log =
-                last != null && last.goodEnd() > 0
-                        ? SeriesLog.resume(directory, folder.logPath(lastLog), last, keys)
-                        : create(lastLog);
+        return last;
     }
 
     /** On a full disk what whole logs say stays in memory; the next start reads them again. */
@@ -110,9 +126,23 @@ final class SeriesOpening {
             files.add(packer.write(head));
             head = new SeriesHead(head.end());
         }
-        log = create(lastLog + 1);
-        packer.commit(files, ++lastLog);
-        folder.removeOldLogs();
+        SeriesLog next = create(lastLog + 1);
+        try {
+            packer.commit(files, lastLog + 1);
+        } catch (IOException e) {
+            next.close();
+            throw e;
+        }
+        log = next;
+        lastLog++;
+    }
+
+    private void removeOldLogs() {
+        try {
+            folder.removeOldLogs();
+        } catch (IOException e) {
+            LOG.info("{}: the next start removes old logs: {}", folder, e.getMessage());
+        }
     }
 
     private SeriesLog create(int number) throws IOException {

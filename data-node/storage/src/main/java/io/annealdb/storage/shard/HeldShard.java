@@ -237,6 +237,12 @@ public final class HeldShard implements Shard {
         }
     }
 
+    /** Whether it keeps any deletes, settled or not. */
+    public boolean hasDeletes() {
+        LocalShard shard = open;
+        return shard == null ? rest.deletes() : shard.hasDeletes();
+    }
+
     /** Numbers of all series that the shard holds something of; it may be opened to say so. */
     public RoaringBitmap seriesIds() throws IOException {
         Optional<RoaringBitmap> known = atRest().flatMap(Rest::series);

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.collect.Iterators;
+import io.annealdb.points.Delete;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.StorageLimits;
@@ -41,6 +46,7 @@ class SeriesSweepTest {
     private MetricRegistry metrics;
     private long millis = 1;
     private long hlc = 1;
+    private int seriesMax;
 
     /** How many series are in memory before they go into a file. */
     private int newestMax = 1_000_000;
@@ -49,7 +55,7 @@ class SeriesSweepTest {
         metrics = new MetricRegistry();
         return LocalEngine.open(
                 new TestOptions()
-                        .limits(new StorageLimits(0, 0, 0, 0, heapBytesMax))
+                        .limits(new StorageLimits(seriesMax, 0, 0, 0, heapBytesMax))
                         .seriesMap(4_000, newestMax)
                         .build(),
                 disk,
@@ -112,6 +118,59 @@ class SeriesSweepTest {
         engine.close();
         engine = open(disk, 0);
         assertThat(engine.seriesCounts()).containsEntry(DATABASE, 2);
+    }
+
+    @Test
+    void seriesOfADroppedMeasurementGoOnceTheirPointsArePurged() throws IOException {
+        LocalEngine engine = open(new SimulatedDirectory(new Random(1)), 0);
+        Shard shard = engine.openOrCreate(TestEngine.spec(1));
+        store(shard, List.of(pod(1), pod(2), "other"));
+        shard.flush();
+        SeriesPredicate pods = new SeriesPredicate.MeasurementIs("m");
+        shard.store(new Delete(new Stamp(hlc++, 1, 1), pods, Long.MIN_VALUE, Long.MAX_VALUE));
+        shard.settling().adopt(SettledCells.NONE.adopt(hlc, CellSet.NONE));
+        scheduler.runAll();
+
+        engine.sweepSeriesIfDue();
+
+        assertThat(engine.seriesCounts()).containsEntry(DATABASE, 1);
+    }
+
+    /** Which series are gone is not on disk. */
+    @Test
+    void underALimitSeriesThatAreGoneDoNotCountAfterAStart() throws IOException {
+        seriesMax = 100;
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        LocalEngine engine = open(disk, 0);
+        store(engine.openOrCreate(TestEngine.spec(1)), List.of(pod(1)));
+        store(engine.openOrCreate(TestEngine.spec(2)), List.of(pod(2), pod(3)));
+        engine.drop(TestEngine.spec(2).id());
+        engine.close();
+
+        engine = open(disk, 0);
+        engine.sweepSeriesIfDue();
+
+        assertThat(engine.seriesCounts()).containsEntry(DATABASE, 1);
+    }
+
+    /** The newest series are listed by their keys in memory; the file has older ones too. */
+    @Test
+    void manyNewSeriesAreScannedInPartsBesideOlderOnesOfTheirFile() throws IOException {
+        newestMax = 20_000;
+        LocalEngine engine = open(new SimulatedDirectory(new Random(1)), 0);
+        Shard shard = engine.openOrCreate(TestEngine.spec(1));
+        store(shard, IntStream.range(0, 20_000).mapToObj(pod -> "a,pod=p" + pod).toList());
+        scheduler.runAll();
+        store(shard, IntStream.range(0, 10_000).mapToObj(pod -> "b,pod=p" + pod).toList());
+        shard.compactFully();
+        SeriesPredicate newest = new SeriesPredicate.MeasurementIs("b");
+        ShardContent.Scan scan = new ShardContent.Scan(newest, List.of("v"), 0, hlc, true);
+
+        try (ShardView view = shard.view()) {
+            assertThat(view.parts(scan, 2))
+                    .map(part -> Iterators.size(part.rows()))
+                    .containsExactly(5_000, 5_000);
+        }
     }
 
     static LongStream seeds() {

@@ -19,6 +19,7 @@ import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.testing.StepScheduler;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -374,6 +375,44 @@ class SeriesIndexTest {
         Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
         assertThat(index.tagValues(some, Set.of("host"), second))
                 .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
+    }
+
+    @Test
+    void noKeyGetsTwoNumbersWhicheverCallOfAStartIsRefused() throws IOException {
+        for (int call = 1; call < 80; call++) {
+            SimulatedDirectory disk = new SimulatedDirectory(new Random(call));
+            newestMax = 1_000;
+            try (SeriesIndex index = open(disk)) {
+                number(index, 0, 120);
+            }
+            newestMax = 50;
+            disk.refuseOnceAfter(call);
+            try (SeriesIndex index = open(disk)) {
+                disk.refuseOnceAfter(Long.MAX_VALUE);
+                index.meaning();
+                assertThat(index.scrub().damaged()).isZero();
+            } catch (IOException | UncheckedIOException e) {
+                assertThat(e).hasStackTraceContaining("SeriesIndex.open");
+            }
+
+            try (SeriesIndex index = open(disk)) {
+                assertNumbered(index, 120);
+            }
+        }
+    }
+
+    @Test
+    void whenNumbersRunOutNewSeriesAreRefusedAndAStartNumbersAllAnew() throws IOException {
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        SeriesFolder.open(disk, FOLDER).commit(List.of(), 0, Integer.MAX_VALUE - 10);
+        SeriesHead last = new SeriesHead(Integer.MAX_VALUE - 1);
+        last.add(key(0));
+        assertThat(last.hasNumber()).isFalse();
+
+        try (SeriesIndex index = open(disk)) {
+            number(index, 0, 120);
+            assertNumbered(index, 120);
+        }
     }
 
     @Test

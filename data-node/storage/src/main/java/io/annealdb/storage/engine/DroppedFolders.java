@@ -133,6 +133,10 @@ final class DroppedFolders {
     /** Takes the two folders of a shard that is closed, and that {@link ShardList} still names. */
     synchronized void take(ShardList.Entry entry, long nowMillis) throws IOException {
         ShardId id = entry.spec().id();
+        if (!notes.containsKey(id)) {
+            root.remove(folder(id)); // of an earlier drop: it must not be taken for this one's
+            unreadable.remove(id);
+        }
         leftovers.remove(id);
         root.makeFolder(folder(id));
         note(new Note(false, nowMillis, entry));

@@ -86,6 +86,21 @@ class DroppedShardTest {
     }
 
     @Test
+    void filesOfAnEarlierDropDoNotTakeThePlaceOfThoseOfALaterOne() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.shard.store(fixture.rows.mixed(10));
+        fixture.engine.keepDropped(ID);
+        fixture.disk.flipBit("dropped/7/held", 100);
+        fixture.crash();
+        fixture.store(10);
+
+        fixture.engine.keepDropped(ID);
+
+        fixture.shard = fixture.engine.openOrCreate(TestEngine.SPEC);
+        fixture.assertHolds();
+    }
+
+    @Test
     void theDiskMayRefuseAnyStepOfIt() throws IOException {
         boolean refused = true;
         for (long step = 1; refused; step++) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Where each shard of an image is, and how many copies each node has. It follows from the
@@ -89,14 +90,21 @@ final class ShardIndex {
     /** The index after the databases have become others. */
     ShardIndex follow(List<DatabaseInfo> before, List<DatabaseInfo> after) {
         ShardIndex[] next = {this};
+        // All that go come first: a group may go from one policy and come to an earlier one.
+        List<UnaryOperator<ShardIndex>> additions = new ArrayList<>();
         GroupChanges.between(
                 before,
                 after,
                 (database, policy, gone, come) -> {
                     gone.ifPresent(group -> next[0] = next[0].without(group));
                     come.ifPresent(
-                            group -> next[0] = next[0].with(database.id(), policy.name(), group));
+                            group ->
+                                    additions.add(
+                                            index ->
+                                                    index.with(
+                                                            database.id(), policy.name(), group)));
                 });
+        additions.forEach(addition -> next[0] = addition.apply(next[0]));
         return next[0];
     }
 

@@ -57,7 +57,7 @@ final class GroupDecisions {
         }
     }
 
-    /** Only where a group ends soon: a database that nobody writes to gets no more groups. */
+    /** Where a group ends soon, whether or not it has points: meta does not know. */
     static void createNextGroups(DecisionDraft draft, CreateNextGroups asked) {
         Set<NodeId> living = nodes(asked.getLivingList());
         long now = draft.nowNanos();

@@ -42,8 +42,14 @@ public final class MetaRules {
     /** Shard groups that are written to may end early. */
     public static final int CUT_GROUPS = 8;
 
+    /**
+     * An owner does not go while all that stay are away; undrop goes on without removed nodes;
+     * ended jobs are bounded by their shards.
+     */
+    public static final int LAST_COPIES = 9;
+
     /** The newest that this program decides by. */
-    public static final int KNOWN = CUT_GROUPS;
+    public static final int KNOWN = LAST_COPIES;
 
     private MetaRules() {}
 }

@@ -174,7 +174,11 @@ final class OwnerDecisions {
                 && !before.equal().isEmpty()
                 && shard.ownersThatAre(OwnerState.LEAVING).isEmpty()) {
             if (ended.finished()) {
-                draft.add(new MetaRecord.OwnersChanged(shard.id(), withoutFilling(shard)));
+                boolean stays =
+                        draft.image().rules() >= MetaRules.LAST_COPIES && isLastCopy(shard, ended);
+                draft.add(
+                        new MetaRecord.OwnersChanged(
+                                shard.id(), stays ? leavingAgain(shard) : withoutFilling(shard)));
             }
             return;
         }
@@ -196,6 +200,23 @@ final class OwnerDecisions {
             boolean first = inTwoSteps && !ended.finished();
             draft.add(new MetaRecord.OwnersChanged(shard.id(), first ? steppedBack(shard) : after));
         }
+    }
+
+    /** Whether the owner that is to go has answered the last ring, and none that stays. */
+    private static boolean isLastCopy(ShardInfo shard, ShardRepair ended) {
+        return ended.absent().containsAll(shard.ownersThatAre(OwnerState.SERVING))
+                && !ended.absent().containsAll(shard.ownerNodes());
+    }
+
+    /** It counts again, and stays an owner when the job ends, which then has failed. */
+    private static List<Owner> leavingAgain(ShardInfo shard) {
+        return shard.owners().stream()
+                .map(
+                        owner ->
+                                owner.state() == OwnerState.FILLING
+                                        ? new Owner(owner.node(), OwnerState.LEAVING)
+                                        : owner)
+                .toList();
     }
 
     /** Who was to come serves; who is to go gets all that is written, and counts for nothing. */

@@ -38,6 +38,12 @@ final class RepairDecisions {
     /** Ended jobs that are kept, of each kind. */
     static final int ENDED_JOBS_MAX = 100;
 
+    /**
+     * Shards that these name together, unless the newest alone has more: each takes 60 bytes or
+     * more of an image, which has to fit into one message.
+     */
+    static final int ENDED_SHARDS_MAX = 50_000;
+
     /** A background job names no more shards than that: it is to end soon. */
     static final int BACKGROUND_SHARDS_MAX = 64;
 
@@ -333,8 +339,13 @@ final class RepairDecisions {
                 draft.image().repairs().stream()
                         .filter(job -> job.order().kind() == kind && job.state().ended())
                         .toList();
-        for (int i = 0; i < ended.size() - ENDED_JOBS_MAX; i++) {
-            draft.add(new MetaRecord.RepairForgotten(ended.get(i).id()));
+        boolean byShards = draft.image().rules() >= MetaRules.LAST_COPIES;
+        long shards = ended.stream().mapToLong(job -> job.shards().size()).sum();
+        for (int i = 0; i < ended.size() - 1; i++) {
+            if (ended.size() - i > ENDED_JOBS_MAX || byShards && shards > ENDED_SHARDS_MAX) {
+                draft.add(new MetaRecord.RepairForgotten(ended.get(i).id()));
+                shards -= ended.get(i).shards().size();
+            }
         }
     }
 

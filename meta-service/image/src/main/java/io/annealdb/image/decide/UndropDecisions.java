@@ -1,6 +1,7 @@
 package io.annealdb.image.decide;
 
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.DroppedInfo;
 import io.annealdb.image.MetaRecord;
@@ -10,6 +11,7 @@ import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.SubscriptionInfo;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.Undrop;
 import io.annealdb.repair.job.ShardCertificate;
@@ -201,6 +203,13 @@ final class UndropDecisions {
                         .filter(owner -> image.dataNode(owner.node()).isPresent())
                         .map(owner -> new Owner(owner.node(), OwnerState.SERVING))
                         .toList();
+        boolean mayHaveHeir =
+                image.rules() >= MetaRules.LAST_COPIES && !image.dataNodes().isEmpty();
+        if (left.isEmpty() && mayHaveHeir) { // it is missing there; the others must not be lost too
+            List<DataNodeInfo> nodes = image.dataNodes();
+            NodeId heir = nodes.get((int) (shard.id().value() % nodes.size())).id();
+            return List.of(new Owner(heir, OwnerState.SERVING));
+        }
         if (left.isEmpty()) {
             throw Refusal.because(
                     "Shard "

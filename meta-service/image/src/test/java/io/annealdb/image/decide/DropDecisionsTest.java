@@ -28,6 +28,7 @@ import io.annealdb.proto.DropExpired;
 import io.annealdb.proto.GrantPrivilege;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.PrivilegeProto;
+import io.annealdb.proto.RemoveDataNode;
 import io.annealdb.proto.SubscriptionProto;
 import io.annealdb.repair.job.ShardCertificate;
 import java.util.List;
@@ -175,6 +176,41 @@ class DropDecisionsTest {
         assertThat(groups("old")).hasSize(2);
         assertThat(groups("db")).isEmpty();
         assertThat(cluster.error(undrop(id, ""))).contains("anneal dropped");
+    }
+
+    @Test
+    void aFollowerFindsTheShardsOfAPolicyThatHasGotAnotherNameSinceItsImage() {
+        createWithPoints("db");
+        ClusterImage before = cluster.image;
+        cluster.run(agreed(dropPolicy("db", "p")));
+        cluster.run(undrop(lastDropped().id(), "q"));
+        cluster.run(Commands.createPolicy("db", policy("p")));
+
+        ClusterImage follower = before.changedBy(cluster.image.changeSince(before));
+
+        assertThat(before.shards())
+                .isNotEmpty()
+                .allMatch(place -> follower.shard(place.shard().id()).isPresent());
+    }
+
+    @Test
+    void aShardWhoseOwnerWasRemovedDoesNotKeepTheOthersFromComingBack() {
+        cluster.run(createDatabase("db", policy("p").setReplication(1)));
+        cluster.run(agreed(ensureGroups("db", "", Commands.nanos(Commands.NOW))));
+        cluster.run(agreed(Commands.dropDatabase("db")));
+        cluster.run(
+                MetaCommand.newBuilder()
+                        .setRemoveDataNode(RemoveDataNode.newBuilder().setNodeId(1)));
+
+        assertThat(cluster.error(agreed(undrop(lastDropped().id(), "")))).isEmpty();
+
+        assertThat(cluster.image.shards())
+                .hasSize(3)
+                .allMatch(
+                        place ->
+                                cluster.image
+                                        .dataNode(place.shard().ownerNodes().get(0))
+                                        .isPresent());
     }
 
     @Test

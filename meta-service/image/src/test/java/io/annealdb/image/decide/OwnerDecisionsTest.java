@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnerDecisionsTest {
     private static final ShardId SHARD = new ShardId(1);
@@ -143,6 +145,30 @@ class OwnerDecisionsTest {
         cluster.run(setState(1, RepairStateProto.DONE));
         assertThat(job().state()).isEqualTo(JobState.DONE);
         assertThat(owners()).isEqualTo("2 SERVING, 4 SERVING");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, '2 SERVING, 4 SERVING', DONE",
+        "4, '2 SERVING, 4 SERVING', DONE",
+        "24, '1 SERVING, 2 SERVING, 4 SERVING', FAILED"
+    })
+    void anOwnerDoesNotGoWhileAllThatStayAreAway(String away, String after, JobState state) {
+        cluster.run(Commands.raiseRules());
+        cluster.run(move(1, 4));
+        runs();
+        List<NodeId> all = List.of(new NodeId(1), new NodeId(2), new NodeId(4));
+        cluster.run(record(1, job().shards().get(0).withEqual(all), 0));
+        assertThat(owners()).isEqualTo("1 FILLING, 2 SERVING, 4 SERVING");
+        List<NodeId> absent = all.stream().filter(node -> away.contains(node.toString())).toList();
+        ShardRepair last = job().shards().get(0).withAbsent(absent).withEqual(List.of());
+
+        cluster.run(record(1, last.endedUncertified("did not answer"), 0));
+        cluster.run(record(1, last.endedUncertified("did not answer"), 0));
+        cluster.run(setState(1, RepairStateProto.DONE));
+
+        assertThat(owners()).isEqualTo(after);
+        assertThat(job().state()).isEqualTo(state);
     }
 
     @Test

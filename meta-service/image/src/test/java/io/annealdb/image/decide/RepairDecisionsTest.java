@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -192,5 +193,23 @@ class RepairDecisionsTest {
         assertThat(cluster.image.repairs().get(0).id()).isEqualTo(21);
         assertThat(cluster.run(startRepair(ask().setShardId(1).setSeed(3))).getRepairId())
                 .isEqualTo(121);
+    }
+
+    @Test
+    void endedJobsOfManyShardsAreForgottenSooner() {
+        cluster.run(Commands.raiseRules());
+        cluster.run(
+                Commands.createDatabase(
+                        "many", Commands.policy("p").setGroupDuration(Commands.HOUR)));
+        long[] hours = LongStream.range(0, 1_000).map(hour -> hour * Commands.HOUR).toArray();
+        cluster.run(Commands.ensureGroups("many", "", hours));
+        for (int i = 1; i <= 55; i++) {
+            cluster.run(startRepair(ask().setDatabase("many").setSeed(i)));
+            cluster.run(setState(i, RepairStateProto.CANCELLED));
+        }
+
+        int shards = cluster.image.repair(55).orElseThrow().shards().size();
+        assertThat(shards).isGreaterThanOrEqualTo(hours.length);
+        assertThat(cluster.image.repairs()).hasSize(RepairDecisions.ENDED_SHARDS_MAX / shards);
     }
 }

@@ -1,6 +1,7 @@
 package io.annealdb.cli.backup;
 
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.PendingWritesReply;
@@ -68,6 +69,11 @@ final class AcknowledgedWrites {
     /** Whether a node that lives lacks something, for which hints wait elsewhere. */
     boolean isBehind(NodeId node) {
         return last.containsKey(node) && holder(node).isPresent();
+    }
+
+    /** As of the last look. */
+    OwedCopies owed() {
+        return OwedCopies.of(last.values());
     }
 
     private Optional<DataNodeInfo> holder(NodeId node) {

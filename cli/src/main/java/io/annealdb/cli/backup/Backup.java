@@ -3,11 +3,13 @@ package io.annealdb.cli.backup;
 import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,9 +78,12 @@ public final class Backup {
                                                 + " takes have not reached their owners for half a"
                                                 + " minute, and may not be in it; run this again"));
         Map<Long, StoredShard> earlier = EarlierShards.in(store, image.clusterId(), files);
-        List<ShardCopy> open = places.stream().map(place -> copy(place, earlier)).toList();
+        OwedCopies owed = writes.owed();
+        List<ShardCopy> open = places.stream().map(place -> copy(place, earlier, owed)).toList();
         Map<Long, StoredShard> come =
                 new CopyRounds(image, data, files, writes, progress).run(open, missing);
+        open.forEach(copy -> noteIfOwed(copy, come, owed));
+        files.requireStillThere(come.values());
         BackupManifest manifest =
                 new BackupManifest(
                         BackupManifest.VERSION,
@@ -96,18 +101,31 @@ public final class Backup {
         return manifest;
     }
 
+    private void noteIfOwed(ShardCopy copy, Map<Long, StoredShard> come, OwedCopies owed) {
+        ShardId shard = new ShardId(copy.id());
+        copy.owner()
+                .filter(node -> come.containsKey(copy.id()) && owed.contains(shard, node))
+                .ifPresent(node -> missing.add(OwedCopies.warning(shard, image.nameOf(node))));
+    }
+
     private static String text(Instant time) {
         return time.truncatedTo(ChronoUnit.MILLIS).toString();
     }
 
-    /** Owners with all hints come first, and the one before others whose files the store has. */
-    private ShardCopy copy(ShardPlace place, Map<Long, StoredShard> earlier) {
+    /**
+     * Owners without a debt come first, then those with all hints, then the one whose files the
+     * store has.
+     */
+    private ShardCopy copy(ShardPlace place, Map<Long, StoredShard> earlier, OwedCopies owed) {
         Optional<StoredShard> last = Optional.ofNullable(earlier.get(place.shard().id().value()));
         List<NodeId> owners =
                 place.shard().ownerNodes().stream()
                         .filter(node -> image.dataNode(node).isPresent())
                         .sorted(
-                                Comparator.comparing(writes::isBehind)
+                                Comparator.comparing(
+                                                (NodeId node) ->
+                                                        owed.contains(place.shard().id(), node))
+                                        .thenComparing(writes::isBehind)
                                         .thenComparing(
                                                 node ->
                                                         last.isEmpty()

@@ -3,6 +3,7 @@ package io.annealdb.cli.backup;
 import com.google.common.collect.PeekingIterator;
 import com.google.common.util.concurrent.RateLimiter;
 import io.annealdb.cli.backup.BackupManifest.StoredFile;
+import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import io.annealdb.proto.FileBytes;
 import io.annealdb.proto.FileProto;
 import io.annealdb.proto.ShardFilesPart;
@@ -26,7 +27,9 @@ final class BlockFiles {
         this.store = store;
         this.rate = RateLimiter.create(bytesPerSecond > 0 ? bytesPerSecond : Double.MAX_VALUE);
         for (String path : store.list(StoredFile.folder())) {
-            there.add(StoredFile.ofPath(path));
+            if (StoredFile.isPath(path)) {
+                there.add(StoredFile.ofPath(path));
+            }
         }
     }
 
@@ -44,6 +47,22 @@ final class BlockFiles {
 
     boolean hold(Collection<StoredFile> files) {
         return there.containsAll(files);
+    }
+
+    /** A prune takes files for unneeded as long as no manifest names them. */
+    void requireStillThere(Collection<StoredShard> shards) throws IOException {
+        Set<String> paths = Set.copyOf(store.list(StoredFile.folder()));
+        long gone =
+                shards.stream()
+                        .flatMap(shard -> shard.files().stream())
+                        .filter(file -> !paths.contains(file.path()))
+                        .count();
+        if (gone > 0) {
+            throw new IOException(
+                    gone
+                            + " files of this backup were removed from the store while it ran, so"
+                            + " it is not kept. Run it again, and no prune meanwhile.");
+        }
     }
 
     /** Bytes that the store did not have. */

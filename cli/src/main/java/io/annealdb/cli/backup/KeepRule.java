@@ -15,11 +15,14 @@ import java.util.stream.Collectors;
 
 /**
  * Which backups stay: {@code 7d,4w,12m} keeps the newest of each of the last seven days that have
- * one, of four weeks, and of twelve months. The newest always stays. Backups of a part count by
- * themselves.
+ * one, of four weeks, and of twelve months. The newest always stays. Backups of each cluster, and
+ * of each part, count by themselves.
  */
 public final class KeepRule {
     private static final Pattern PART = Pattern.compile("(\\d+)([dwmy])");
+
+    /** How earlier releases name the part of a backup with a start or an end, whichever. */
+    private static final String UNKNOWN_TIME = "of some time";
 
     private record Part(int count, Function<LocalDate, Object> period) {}
 
@@ -58,10 +61,16 @@ public final class KeepRule {
     public Set<BackupManifest> kept(List<BackupManifest> backups) {
         Set<BackupManifest> kept = new HashSet<>();
         backups.stream()
-                .collect(Collectors.groupingBy(BackupManifest::part))
+                .collect(Collectors.groupingBy(KeepRule::content))
                 .values()
                 .forEach(alike -> keep(alike, kept));
         return kept;
+    }
+
+    /** The same for backups of which a later one can stand for an earlier one. */
+    private static List<String> content(BackupManifest backup) {
+        boolean known = !backup.part().endsWith(UNKNOWN_TIME);
+        return List.of(backup.cluster(), backup.part(), known ? "" : backup.name());
     }
 
     /** One without all its shards stays until a whole one follows, and takes the place of none. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The backups of a store. A damaged manifest costs its own backup and no other.
@@ -38,12 +39,18 @@ public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String
         return Optional.ofNullable(damaged.get(BackupManifest.pathOf(name)));
     }
 
-    /** The newest of everything; one of a part only if there is no other. */
-    public Optional<BackupManifest> newest() {
-        return whole.stream()
-                .reduce(
-                        (older, newer) ->
-                                newer.part().isEmpty() || !older.part().isEmpty() ? newer : older);
+    /**
+     * The newest of everything. One of a part only if there is no other: if possible of a part that
+     * is wanted.
+     */
+    public Optional<BackupManifest> newest(RestoreScope wanted) {
+        return newest(backup -> backup.part().isEmpty())
+                .or(() -> newest(wanted::isMetBy))
+                .or(() -> newest(backup -> true));
+    }
+
+    private Optional<BackupManifest> newest(Predicate<BackupManifest> among) {
+        return whole.stream().filter(among).reduce((older, newer) -> newer);
     }
 
     /** What is wrong with the newest damaged manifest, if that may be newer than a backup. */

@@ -119,13 +119,13 @@ final class BackupCommand implements Callable<Integer> {
 
     /** What alone was asked for; empty: everything. */
     private String part() {
-        return Stream.of(
-                        database.map(name -> "--db " + name),
-                        policy.map(name -> "--retention " + name),
-                        shard.map(id -> "--shard " + id),
-                        times.isAll() ? Optional.<String>empty() : Optional.of("of some time"))
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining(" "));
+        Stream<String> scope =
+                Stream.of(
+                                database.map(name -> "--db " + name),
+                                policy.map(name -> "--retention " + name),
+                                shard.map(id -> "--shard " + id))
+                        .flatMap(Optional::stream);
+        return Stream.concat(scope, times.asOptions()).collect(Collectors.joining(" "));
     }
 
     /** So that status, metrics and alerts know of it. The backup is what it is without. */

@@ -2,6 +2,7 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.backup.BackupManifest;
 import io.annealdb.cli.backup.BackupStore;
+import io.annealdb.cli.backup.RestoreScope;
 import io.annealdb.cli.backup.StoredBackups;
 import io.annealdb.cli.context.CommandFailure;
 import java.io.IOException;
@@ -37,11 +38,15 @@ final class BackupOptions {
     }
 
     BackupManifest chosen() throws IOException {
+        return chosen(RestoreScope.ALL);
+    }
+
+    BackupManifest chosen(RestoreScope wanted) throws IOException {
         StoredBackups all = StoredBackups.in(store());
         if (all.whole().isEmpty() && all.damaged().isEmpty()) {
             throw CommandFailure.failed("there is no backup in " + place + ".");
         }
-        return name.isPresent() ? named(all, name.get()) : newest(all);
+        return name.isPresent() ? named(all, name.get()) : newest(all, wanted);
     }
 
     private BackupManifest named(StoredBackups all, String wanted) {
@@ -51,8 +56,8 @@ final class BackupOptions {
     }
 
     /** An older backup is never taken in the place of a damaged one without being asked for. */
-    private static BackupManifest newest(StoredBackups all) {
-        Optional<BackupManifest> newest = all.newest();
+    private static BackupManifest newest(StoredBackups all, RestoreScope wanted) {
+        Optional<BackupManifest> newest = all.newest(wanted);
         if (newest.isEmpty()) {
             throw CommandFailure.failed(String.join("; ", all.damaged().values()) + ".");
         }

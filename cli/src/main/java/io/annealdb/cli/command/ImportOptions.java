@@ -72,6 +72,10 @@ final class ImportOptions {
         return database;
     }
 
+    Optional<String> policy() {
+        return policy;
+    }
+
     /**
      * Runs it, and prints what has come of it.
      *

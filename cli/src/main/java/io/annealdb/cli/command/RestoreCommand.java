@@ -2,13 +2,17 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.backup.BackupHistory;
 import io.annealdb.cli.backup.BackupManifest;
+import io.annealdb.cli.backup.RestoreScope;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.CommandFailure;
+import io.annealdb.cli.terminal.Units;
 import io.annealdb.cli.transfer.HistoryImport;
 import io.annealdb.cli.transfer.Renamed;
+import io.annealdb.image.ClusterImage;
 import io.annealdb.transfer.lines.History;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,8 +48,19 @@ final class RestoreCommand implements Callable<Integer> {
         if (name.isPresent() && options.database().isEmpty()) {
             throw CommandFailure.wrongUsage("--as says nothing without --db.");
         }
-        BackupManifest chosen = backup.chosen();
-        chosen.missing().forEach(context.terminal()::note);
+        RestoreScope wanted =
+                new RestoreScope(
+                        options.database(), options.policy(), times.minTime(), times.maxTime());
+        BackupManifest chosen = backup.chosen(wanted);
+        require(wanted, chosen);
+        List<String> missing = wanted.missingIn(chosen);
+        context.terminal()
+                .note(
+                        "backup %s: %s, %s"
+                                .formatted(
+                                        chosen.name(),
+                                        Units.count(chosen.shards().size(), "shard"),
+                                        chosen.part().isEmpty() ? "of everything" : chosen.part()));
         String source =
                 String.join(
                         " ",
@@ -66,12 +81,27 @@ final class RestoreCommand implements Callable<Integer> {
                                     scratch,
                                     times.minTime(),
                                     times.maxTime())) {
-                        History wanted =
+                        History named =
                                 name.isPresent()
                                         ? new Renamed(history, options.database().get(), name.get())
                                         : history;
-                        return new HistoryImport(plan, wanted).run();
+                        return new HistoryImport(plan, named).run().withLeftOut(missing);
                     }
                 });
+    }
+
+    private static void require(RestoreScope wanted, BackupManifest chosen) throws IOException {
+        ClusterImage image = chosen.clusterImage();
+        Optional<String> unknown = wanted.database().filter(name -> image.database(name).isEmpty());
+        if (unknown.isPresent()) {
+            throw CommandFailure.failed(
+                    "backup %s has no database \"%s\". anneal backup show names its shards."
+                            .formatted(chosen.name(), unknown.get()));
+        }
+        if (wanted.isBeside(chosen)) {
+            throw CommandFailure.failed(
+                    "backup %s was made with %s, and has no shard of what is asked for. anneal backup list names others."
+                            .formatted(chosen.name(), chosen.part()));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.annealdb.cli.command;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** {@code --start} and {@code --end}: points of which time. */
@@ -22,8 +23,11 @@ final class TimeOptions {
             description = "Only points before that.")
     private Optional<Instant> end = Optional.empty();
 
-    boolean isAll() {
-        return start.isEmpty() && end.isEmpty();
+    /** As they would be typed; empty for all time. */
+    Stream<String> asOptions() {
+        return Stream.concat(
+                start.stream().map(time -> "--start " + time),
+                end.stream().map(time -> "--end " + time));
     }
 
     /** ns, included. */

@@ -7,6 +7,7 @@ import io.annealdb.image.ShardInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads a shard from the first of its owners that gives all of it. */
@@ -23,8 +24,14 @@ public final class OwnersInTurn {
      */
     public static Optional<String> read(ClusterImage image, ShardInfo shard, Reading reading)
             throws IOException {
+        return read(image, shard.owners(), reading);
+    }
+
+    /** The same of owners in an order. */
+    public static Optional<String> read(ClusterImage image, List<Owner> owners, Reading reading)
+            throws IOException {
         String why = "it has no owner";
-        for (Owner owner : shard.owners()) {
+        for (Owner owner : owners) {
             DataNodeInfo node = image.dataNode(owner.node()).orElse(null);
             if (node == null) {
                 continue;

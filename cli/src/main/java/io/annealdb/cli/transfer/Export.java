@@ -1,11 +1,13 @@
 package io.annealdb.cli.transfer;
 
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.cli.connect.OwnersInTurn;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
+import io.annealdb.image.Owner;
 import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.ShardInfo;
@@ -48,6 +50,7 @@ public final class Export {
     private final List<String> others = new ArrayList<>(); // statements that need the databases
     private final List<String> missing = new ArrayList<>();
     private long bytes;
+    private OwedCopies owed; // once points are written
 
     public Export(ClusterImage image, DataNodes data, Wanted wanted, OutputStream out) {
         this.image = image;
@@ -71,6 +74,7 @@ public final class Export {
             line(statement);
         }
         line("# DML");
+        owed = OwedCopies.of(data.pendingWrites(image.dataNodes()).values());
         for (DatabaseInfo database : databases) {
             for (RetentionPolicyInfo policy : database.policies()) {
                 if (wanted.policies.test(policy.name())) {
@@ -142,13 +146,18 @@ public final class Export {
                         .setMinTime(wanted.minTime)
                         .setMaxTime(wanted.maxTime)
                         .build();
+        List<Owner> owners = new ArrayList<>(shard.owners());
+        owners.sort(Comparator.comparing(owner -> owed.contains(shard.id(), owner.node())));
         OwnersInTurn.read(
                         image,
-                        shard,
+                        owners,
                         node -> {
                             Iterator<byte[]> runs = data.exportLines(node, request);
                             while (runs.hasNext()) {
                                 put(runs.next());
+                            }
+                            if (owed.contains(shard.id(), node.id())) {
+                                missing.add(OwedCopies.warning(shard.id(), node.name()));
                             }
                         })
                 .ifPresent(why -> missing.add("shard " + shard.id() + " is left out: " + why));

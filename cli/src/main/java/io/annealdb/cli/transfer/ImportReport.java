@@ -5,6 +5,7 @@ import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
 import io.annealdb.transfer.lines.Tally;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What has come of an import.
@@ -43,6 +44,13 @@ public record ImportReport(
                     difference.there().values(),
                     difference.here().values());
         }
+    }
+
+    /** With what the source itself says that it misses. */
+    public ImportReport withLeftOut(List<String> others) {
+        List<String> all = Stream.concat(others.stream(), damaged.stream()).toList();
+        return new ImportReport(
+                stored, measurements, values, all, refused, missing, missingDays, more, notes);
     }
 
     public boolean isWhole() {

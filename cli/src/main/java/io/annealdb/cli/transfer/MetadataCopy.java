@@ -87,13 +87,27 @@ final class MetadataCopy {
                     "CREATE DATABASE "
                             + name
                             + (known || first.isEmpty() ? "" : " WITH NAME " + Quoted.name(first)));
+            int least = replication > 0 ? replication : replicationOf(database.getName());
             for (InfluxPolicy policy : database.getRetentionPoliciesList()) {
-                make(database, policy);
+                make(database, policy, Math.max(least, policy.getReplicaN()), !known);
             }
         }
     }
 
-    private void make(InfluxDatabase database, InfluxPolicy policy) throws IOException {
+    /** Of its first policy: in a new database the cluster's own. */
+    private int replicationOf(String database) {
+        return meta.image()
+                .database(database)
+                .flatMap(of -> of.policies().stream().findFirst())
+                .map(first -> first.replication())
+                .orElse(1);
+    }
+
+    /**
+     * @param isNew whether the database was made just now, and its default policy with it
+     */
+    private void make(InfluxDatabase database, InfluxPolicy policy, int copies, boolean isNew)
+            throws IOException {
         ClusterImage image = meta.image();
         String on = " " + Quoted.name(policy.getName()) + " ON " + Quoted.name(database.getName());
         boolean byDefault = policy.getName().equals(database.getDefaultRetentionPolicy());
@@ -102,7 +116,11 @@ final class MetadataCopy {
             boolean untouched = known.get().groups().isEmpty();
             if (untouched) {
                 statements.run(
-                        "ALTER RETENTION POLICY" + on + lengths(policy) + asDefault(byDefault));
+                        "ALTER RETENTION POLICY"
+                                + on
+                                + lengths(policy)
+                                + (isNew ? " REPLICATION " + copies : "")
+                                + asDefault(byDefault));
             } else if (known.get().duration() != policy.getDuration()) {
                 notes.add(
                         "policy "
@@ -113,20 +131,13 @@ final class MetadataCopy {
             }
             return;
         }
-        int copies =
-                replication > 0
-                        ? replication
-                        : image.database(database.getName())
-                                .flatMap(of -> of.policies().stream().findFirst())
-                                .map(first -> first.replication())
-                                .orElse(1);
         statements.run(
                 "CREATE RETENTION POLICY"
                         + on
                         + " DURATION "
                         + length(policy.getDuration())
                         + " REPLICATION "
-                        + Math.max(copies, policy.getReplicaN())
+                        + copies
                         + shardLength(policy)
                         + asDefault(byDefault));
     }

@@ -30,6 +30,23 @@ class KeepRuleTest {
     }
 
     @Test
+    void neitherAnotherTimeNorAnotherClusterTakesThePlaceOfABackup() {
+        String later = "2026-02-01T06:00:00Z";
+        BackupManifest ofNewCluster =
+                new BackupManifest(1, "new", later, later, new byte[0], List.of(), List.of(), "");
+        assertThat(
+                        kept(
+                                "1d",
+                                backup("2026-02-01T01:00:00Z", "of some time"),
+                                backup("2026-02-01T02:00:00Z", "of some time"),
+                                backup("2026-02-01T03:00:00Z", "--end 2025-01-01T00:00:00Z"),
+                                backup("2026-02-01T04:00:00Z", "--start 2025-01-01T00:00:00Z"),
+                                backup("2026-02-01T05:00:00Z", ""),
+                                ofNewCluster))
+                .hasSize(6);
+    }
+
+    @Test
     void aPartOrOneWithoutAShardTakesNoPlaceOfAWholeOne() {
         assertThat(
                         kept(

@@ -59,7 +59,7 @@ class StoredBackupsTest {
         Files.write(folder.resolve(saved(1, "").path()), new byte[4096]);
         BackupManifest whole = saved(2, "");
         saved(3, "database db");
-        assertThat(stored().newest().orElseThrow().name()).isEqualTo(whole.name());
+        assertThat(stored().newest(RestoreScope.ALL).orElseThrow().name()).isEqualTo(whole.name());
         assertThat(stored().damageAfter(whole)).isEmpty();
         assertThat(stored().damageOf("2026-01-01T00:00:00Z")).isPresent();
 

@@ -83,6 +83,8 @@ class HistoryMovesIT {
             cluster.query(1, "plant", "DROP MEASUREMENT fresh");
             assertThat(cluster.query(1, "plant", COUNT).body()).isEqualTo(before);
 
+            partsAreNotTakenForOneAnother(cluster, state);
+
             cluster.must("restore", BACKUP_1, "--state", state);
             assertThat(cluster.query(1, "old", "SELECT * FROM m").body())
                     .contains("[[1000,\"a\",\"x\",1]]");
@@ -100,6 +102,33 @@ class HistoryMovesIT {
             assertThat(rest.exitCode()).isOne();
             assertThat(rest.out() + rest.err()).containsPattern("about [0-9,]+ of its [0-9,]+ row");
         }
+    }
+
+    private void partsAreNotTakenForOneAnother(DevCluster cluster, String state) {
+        String parts = dir.resolve("parts").toString();
+        cluster.query(1, "", "CREATE DATABASE lab WITH REPLICATION 3 NAME raw");
+        cluster.mustWrite(1, "lab", "all", "m v=1 1\nm v=2 1700000000000000000");
+        cluster.must("backup", parts, "--db", "lab", "--end", "2000-01-01");
+        cluster.must("backup", parts, "--db", "lab", "--start", "2000-01-01");
+        assertThat(cluster.must("backup", "prune", parts, "--keep", "1d").out())
+                .startsWith("0 backups removed");
+
+        for (String other : List.of("plant", "mistyped")) {
+            assertThat(cluster.run("restore", parts, "--db", other).exitCode()).isOne();
+        }
+        cluster.must(
+                "restore",
+                parts,
+                "--db",
+                "lab",
+                "--end",
+                "2000-01-01",
+                "--as",
+                "early",
+                "--state",
+                state);
+        assertThat(cluster.query(1, "early", "SELECT v FROM m").body()).contains("[[1,1]]");
+        assertThat(cluster.query(1, "early", "SHOW RETENTION POLICIES").body()).contains(",3,true");
     }
 
     private static void breakOneFile(Path folder) throws IOException {

@@ -109,6 +109,7 @@ final class NodeReport {
         writes.hints.status().stream()
                 .filter(queue -> queue.bytes() > 0)
                 .forEach(queue -> out.addHinted(queue.node().map(NodeId::value).orElse(0)));
+        writes.debts.debts().forEach(debt -> out.addDebts(encode(debt)));
         return out.build();
     }
 

@@ -27,8 +27,9 @@ final class Lexer {
             if (c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\uFEFF') {
                 at++;
             } else if (c == '-' && peek(1) == '-') {
-                int end = text.indexOf('\n', at);
-                at = end < 0 ? text.length() : end;
+                while (at < text.length() && peek(0) != '\n' && peek(0) != '\r') {
+                    at++;
+                }
             } else if (c == '/' && peek(1) == '*' && text.indexOf("*/", at + 2) >= 0) {
                 at = text.indexOf("*/", at + 2) + 2;
             } else {

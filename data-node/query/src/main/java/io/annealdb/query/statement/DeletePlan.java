@@ -1,5 +1,6 @@
 package io.annealdb.query.statement;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DeletingStatement;
@@ -22,6 +23,8 @@ import java.util.Set;
  */
 public record DeletePlan(SeriesPredicate series, long minTime, long maxTime) {
     static final String REFUSAL = "fields not supported in WHERE clause during deletion";
+
+    private static final SeriesKey WITHOUT_TAGS = SeriesKey.ofCanonical("m");
 
     /**
      * Every name in the condition is read as a tag; {@link DeleteCheck} refuses those of fields.
@@ -95,6 +98,28 @@ public record DeletePlan(SeriesPredicate series, long minTime, long maxTime) {
         return named
                 && !SeriesFilter.isFieldOf((Expr.VarRef) name, fields)
                 && (value instanceof Expr.Regex || equality && value instanceof Expr.StringLiteral);
+    }
+
+    /**
+     * Whether a comparison is true of a series without its tag, as {@code != 'ok'} is. If that name
+     * were a field's, it would be true of all series.
+     */
+    public boolean selectsByMissingTag() {
+        return holdsWithoutTags(series);
+    }
+
+    private static boolean holdsWithoutTags(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.All all) {
+            return all.parts().stream().anyMatch(DeletePlan::holdsWithoutTags);
+        }
+        if (predicate instanceof SeriesPredicate.Any any) {
+            return any.parts().stream().anyMatch(DeletePlan::holdsWithoutTags);
+        }
+        boolean ofTags =
+                predicate instanceof SeriesPredicate.TagIs
+                        || predicate instanceof SeriesPredicate.TagMatches
+                        || predicate instanceof SeriesPredicate.Not;
+        return ofTags && predicate.matches(WITHOUT_TAGS);
     }
 
     public boolean isEmpty() {

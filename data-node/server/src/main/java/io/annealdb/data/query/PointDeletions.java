@@ -3,12 +3,14 @@ package io.annealdb.data.query;
 import io.annealdb.data.write.DeleteOutcome;
 import io.annealdb.data.write.DeleteWriter;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardId;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DeletingStatement;
 import io.annealdb.query.plan.TimeSplit;
 import io.annealdb.query.statement.DeleteCheck;
 import io.annealdb.query.statement.DeletePlan;
+import java.util.SortedMap;
 
 /**
  * DELETE, and what comes to the same: a series and a measurement are there as long as a point of
@@ -21,7 +23,14 @@ final class PointDeletions {
         this.deletes = deletes;
     }
 
-    void execute(DeletingStatement statement, DeleteCheck check, QueryContext context) {
+    /**
+     * @param readings those of the check
+     */
+    void execute(
+            DeletingStatement statement,
+            DeleteCheck check,
+            ShardReadings readings,
+            QueryContext context) {
         if (statement instanceof DeletingStatement.DropMeasurement drop) {
             SeriesPredicate series = new SeriesPredicate.MeasurementIs(drop.name());
             delete(context.database(), new DeletePlan(series, Long.MIN_VALUE, Long.MAX_VALUE));
@@ -32,7 +41,24 @@ final class PointDeletions {
                         ? points(drop, context.now())
                         : (DeletingStatement.Delete) statement;
         if (check.passes(points)) {
-            delete(context.database(), DeletePlan.of(points, context.now()));
+            DeletePlan plan = DeletePlan.of(points, context.now());
+            if (plan.selectsByMissingTag()) {
+                requireAllChecked(readings.incomplete());
+            }
+            delete(context.database(), plan);
+        }
+    }
+
+    /** A shard that is away would get the delete as a hint, whatever fields it has. */
+    private static void requireAllChecked(SortedMap<ShardId, String> incomplete) {
+        if (!incomplete.isEmpty()) {
+            ShardId shard = incomplete.firstKey();
+            throw QueryException.passing(
+                    ("nothing is deleted: shard %s: %s, so it is unknown whether WHERE names a field"
+                                    + " there, which would delete all series. Repeat it later, or"
+                                    + " name the values to delete with =")
+                            .formatted(shard, incomplete.get(shard)),
+                    null);
         }
     }
 

@@ -21,4 +21,10 @@ public record QueryRequest(
             String database, String retentionPolicy, ReadMode mode, boolean requireComplete) {
         this(database, retentionPolicy, mode, requireComplete, Access.EVERYTHING);
     }
+
+    /** The same, read from whichever owners have the shards. */
+    public QueryRequest ofCluster() {
+        return new QueryRequest(
+                database, retentionPolicy, ReadMode.CLUSTER, requireComplete, access);
+    }
 }

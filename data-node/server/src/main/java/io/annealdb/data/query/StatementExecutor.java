@@ -114,8 +114,11 @@ public final class StatementExecutor implements Statements {
     @Override
     public StatementAnswer execute(
             Statement statement, QueryRequest request, RunningQuery running) {
+        // A delete goes to all nodes, so what it checks is not that of one.
+        QueryRequest reading =
+                statement instanceof DeletingStatement ? request.ofCluster() : request;
         ShardReadings readings =
-                new ShardReadings(request, running, text -> cluster.image().withNames(text));
+                new ShardReadings(reading, running, text -> cluster.image().withNames(text));
         QueryContext context =
                 new QueryContext(
                         request.database(),
@@ -128,16 +131,15 @@ public final class StatementExecutor implements Statements {
         context.checkCancelled();
         ImageCatalog catalog = new ImageCatalog(cluster, request.access());
         return new ShardedAnswer(
-                answer(statement, context, catalog, shards.readBy(readings)),
-                readings,
-                context.room());
+                answer(statement, context, catalog, readings), readings, context.room());
     }
 
     private QueryResult answer(
             Statement statement,
             QueryContext context,
             MetadataCatalog catalog,
-            ShardCatalog sources) {
+            ShardReadings readings) {
+        ShardCatalog sources = shards.readBy(readings);
         if (statement instanceof SelectStatement select) {
             return select(select, context, sources);
         }
@@ -174,7 +176,8 @@ public final class StatementExecutor implements Statements {
             return QueryResult.of(List.of());
         }
         if (statement instanceof DeletingStatement removal) {
-            deletions.execute(removal, new DeleteCheck(sources, catalog, context), context);
+            deletions.execute(
+                    removal, new DeleteCheck(sources, catalog, context), readings, context);
             return QueryResult.of(List.of());
         }
         if (statement instanceof ServerStatement.CreateContinuousQuery create) {

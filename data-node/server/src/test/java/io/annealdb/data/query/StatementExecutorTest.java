@@ -11,6 +11,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
 import io.annealdb.proto.CreateRetentionPolicy;
@@ -396,6 +397,29 @@ class StatementExecutorTest {
         assertRefused(
                 () -> cluster.run("DROP SERIES FROM m WHERE time > 5"),
                 "DROP SERIES doesn't support time in WHERE clause");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v != 'ok'", "v = ''", "h = 'a' AND v !~ /ok/", "v =~ /x*/ OR h = 'a'"})
+    void aDeleteThatWouldTakeAllIfItNamedAFieldWaitsForShardsThatAreAway(String condition)
+            throws Exception {
+        for (NodeId owner : cluster.group("db", 0)) {
+            copy(owner).point("m,h=a", 5, 1).unreachable = true;
+        }
+
+        assertThatThrownBy(() -> cluster.run("DELETE FROM m WHERE " + condition))
+                .hasMessageStartingWith("nothing is deleted: shard 1");
+        assertThat(cluster.deleted).isEmpty();
+        cluster.run("DELETE FROM m WHERE h = 'a' OR h =~ /^b/");
+        assertThat(cluster.deleted).hasSize(1);
+    }
+
+    @Test
+    void aCommentEndsAtACarriageReturn() {
+        cluster.run("DELETE FROM m -- retired\rWHERE h = 'a'");
+
+        assertThat(cluster.deleted.get(0).series().matches(SeriesKey.ofCanonical("m,h=b")))
+                .isFalse();
     }
 
     @Test

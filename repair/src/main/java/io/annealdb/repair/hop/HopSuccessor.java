@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import io.annealdb.points.Shape;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
@@ -23,8 +24,10 @@ import io.annealdb.repair.sketch.Sketch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -205,12 +208,14 @@ public final class HopSuccessor implements Closeable {
 
     private Answer leaves(Question.Leaves asked) throws IOException {
         List<LeafAnswer> answers = new ArrayList<>();
+        Set<Shape> shapes = new HashSet<>();
         long bytes = 0;
         long points = 0;
         for (LeafQuestion each : asked.leaves()) {
             LeafAnswer answer = leaves.answer(each, asked.salt());
             answers.add(answer);
-            bytes += LeafAnswerCodec.bytesAbout(answer);
+            bytes +=
+                    LeafAnswerCodec.bytesAbout(answer) + LeafAnswerCodec.shapeBytes(answer, shapes);
             points += LeafAnswerCodec.points(answer);
             if (bytes >= ANSWER_BYTES || points >= LeafAnswerCodec.ANSWER_POINTS) {
                 break;

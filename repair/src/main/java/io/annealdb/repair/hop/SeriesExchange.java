@@ -232,7 +232,8 @@ final class SeriesExchange {
         int more = firstSymbols;
         Optional<Set<Long>> difference = Optional.empty();
         while (difference.isEmpty()) {
-            if ((long) (theirs.size() + more) * Sketch.SYMBOL_BYTES > bytesMax) {
+            long all = (long) theirs.size() + more;
+            if (all * Sketch.SYMBOL_BYTES > bytesMax || all > Question.SeriesSymbols.COUNT_MAX) {
                 list(cells);
                 return;
             }

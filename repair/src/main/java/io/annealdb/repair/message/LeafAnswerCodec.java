@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Answers about leaves as bytes: a table of shapes, then one answer after the other. */
 public final class LeafAnswerCodec {
@@ -116,6 +117,23 @@ public final class LeafAnswerCodec {
             return slices.slices().size() * 11L;
         }
         return 1;
+    }
+
+    /**
+     * What the table of shapes grows by: with optional fields it is most of a message.
+     *
+     * @param known those of the message so far; the others are added
+     */
+    public static long shapeBytes(LeafAnswer answer, Set<Shape> known) {
+        long bytes = 0;
+        Shape last = null;
+        for (Shape shape : keysIn(answer).map(PointKeys::shapes).orElse(new Shape[0])) {
+            if (shape != last && known.add(shape)) {
+                bytes += shape.columns().stream().mapToLong(each -> each.name().length() + 2).sum();
+            }
+            last = shape;
+        }
+        return bytes;
     }
 
     /** How many points an answer names. */

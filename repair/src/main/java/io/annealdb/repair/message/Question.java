@@ -66,7 +66,7 @@ public sealed interface Question {
     /** Symbols {@code [from, from + count)} of a sketch of the series of all these cells. */
     record SeriesSymbols(int salt, int from, int count, List<Cell> cells) implements Question {
         /** Symbols of one answer. */
-        static final int COUNT_MAX = 1 << 17;
+        public static final int COUNT_MAX = 1 << 17;
 
         public SeriesSymbols {
             cells = List.copyOf(cells);

@@ -7,13 +7,17 @@ import io.annealdb.data.node.ThreadScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.line.ColumnLines;
 import io.annealdb.points.line.LineBuffer;
+import io.annealdb.points.line.LineWriter;
 import io.annealdb.points.owned.OwnerOnly;
 import io.annealdb.proto.influx.InfluxMetaData;
 import io.annealdb.storage.EngineOptions;
@@ -33,8 +37,10 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -128,9 +134,27 @@ public final class BackupHistory implements History, Closeable {
             }
             new RestoredFiles(store, copy, toString(), observer).take(shard.files());
             try (ShardView view = copy.view()) {
+                view.measurements().forEach(name -> noteMixedTypes(view, name, observer));
                 write(view, sink, tally, batchBytes);
             }
             engine().drop(id);
+        }
+
+        /** Owners that were apart have taken them; a shard that is written to takes one. */
+        private void noteMixedTypes(ShardView view, String measurement, ReadObserver observer) {
+            view.fields(measurement)
+                    .forEach(
+                            (field, types) -> {
+                                if (types.size() > 1) {
+                                    observer.damaged(
+                                            "%s: field %s of %s has several types, and comes back as queries show it, as %s"
+                                                    .formatted(
+                                                            this,
+                                                            field,
+                                                            measurement,
+                                                            types.iterator().next().influxName()));
+                                }
+                            });
         }
 
         private void write(ShardView view, PointSink sink, Tally tally, int batchBytes)
@@ -150,7 +174,11 @@ public final class BackupHistory implements History, Closeable {
                                         true));
                 while (rows.hasNext()) {
                     SeriesColumns run = rows.next();
-                    writer.write(run, lines);
+                    if (LineWriter.canWrite(run.series())) {
+                        writer.write(run, lines);
+                    } else {
+                        sink.take(shard.database(), shard.policy(), rowsOf(run, fields));
+                    }
                     count(run, name, tally);
                     if (lines.size() >= batchBytes) {
                         sink.take(shard.database(), shard.policy(), lines);
@@ -167,6 +195,20 @@ public final class BackupHistory implements History, Closeable {
         public String toString() {
             return "shard " + shard.id() + " of " + shard.database() + "." + shard.policy();
         }
+    }
+
+    private static Rows rowsOf(SeriesColumns run, List<String> fields) {
+        Rows.Builder rows = Rows.builder();
+        for (int row = 0; row < run.size(); row++) {
+            Map<String, FieldValue> values = new HashMap<>();
+            for (int column = 0; column < fields.size(); column++) {
+                if (run.columns()[column].has(row)) {
+                    values.put(fields.get(column), run.columns()[column].value(row));
+                }
+            }
+            rows.add(run.series(), run.times()[row], Stamp.NONE, values);
+        }
+        return rows.build();
     }
 
     private static void count(SeriesColumns run, Tally.Name name, Tally tally) {

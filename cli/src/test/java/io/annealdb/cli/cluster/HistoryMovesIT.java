@@ -108,6 +108,7 @@ class HistoryMovesIT {
         String parts = dir.resolve("parts").toString();
         cluster.query(1, "", "CREATE DATABASE lab WITH REPLICATION 3 NAME raw");
         cluster.mustWrite(1, "lab", "all", "m v=1 1\nm v=2 1700000000000000000");
+        cluster.query(1, "lab", "SELECT v INTO \"#no line\" FROM m");
         cluster.must("backup", parts, "--db", "lab", "--end", "2000-01-01");
         cluster.must("backup", parts, "--db", "lab", "--start", "2000-01-01");
         assertThat(cluster.must("backup", "prune", parts, "--keep", "1d").out())
@@ -127,7 +128,8 @@ class HistoryMovesIT {
                 "early",
                 "--state",
                 state);
-        assertThat(cluster.query(1, "early", "SELECT v FROM m").body()).contains("[[1,1]]");
+        assertThat(cluster.query(1, "early", "SELECT v FROM /.*/").body())
+                .contains("[[1,1]]", "#no line");
         assertThat(cluster.query(1, "early", "SHOW RETENTION POLICIES").body()).contains(",3,true");
     }
 

@@ -1,6 +1,7 @@
 package io.annealdb.points.line;
 
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,17 @@ import java.nio.charset.StandardCharsets;
 /** Rows as line protocol, times in ns: what {@link LineProtocol} reads as the same rows. */
 public final class LineWriter {
     private LineWriter() {}
+
+    /** Whether a line can begin with a key; remote write and INTO make others too. */
+    public static boolean canWrite(SeriesKey key) {
+        byte[] bytes = key.bytes();
+        for (byte each : bytes) {
+            if (each == '\n') {
+                return false;
+            }
+        }
+        return bytes.length > 0 && bytes[0] != '#' && bytes[bytes.length - 1] != '\\';
+    }
 
     /** One line, without a line end. */
     public static void write(Rows rows, int row, ByteArrayOutputStream out) {

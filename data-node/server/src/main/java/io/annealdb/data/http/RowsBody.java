@@ -1,7 +1,9 @@
 package io.annealdb.data.http;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.MalformedException;
@@ -12,7 +14,10 @@ import io.annealdb.points.line.LineWriter;
 import io.annealdb.points.line.ParsedLines;
 import io.annealdb.points.line.Precision;
 import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +32,7 @@ final class RowsBody {
     private static final long TIME_MIN = Long.MIN_VALUE + 2;
     private static final long TIME_MAX = Long.MAX_VALUE - 1;
     private static final long INFINITE = 0x7FFL << 52;
+    private static final Pattern UNWRITABLE = Pattern.compile("^#|\n|\\\\\\z");
 
     private final int bytesMax;
     private final KnownSeries known;
@@ -52,19 +58,49 @@ final class RowsBody {
     }
 
     private boolean areLines(Rows rows, long now) {
-        int[] samples = samples(rows);
-        ParsedLines lines = parsed(rows, samples, now);
+        Rows.Builder tried = Rows.builder();
+        for (int row : samples(rows)) {
+            if (LineWriter.canWrite(rows.series(row))) {
+                tried.add(rows, row);
+            } else {
+                tried.add(
+                        writable(rows.series(row)), rows.time(row), Stamp.NONE, fields(rows, row));
+            }
+        }
+        Rows samples = tried.build();
+        ParsedLines lines = parsed(samples, IntStream.range(0, samples.size()).toArray(), now);
         Rows read = lines.rows();
         boolean same =
                 lines.errors().isEmpty()
                         && lines.refused().isEmpty()
-                        && read.size() == samples.length;
-        for (int i = 0; same && i < samples.length; i++) {
+                        && read.size() == samples.size();
+        for (int i = 0; same && i < samples.size(); i++) {
             same =
-                    read.series(i).equals(rows.series(samples[i]))
-                            && read.shape(i).equals(rows.shape(samples[i]));
+                    read.series(i).equals(samples.series(i))
+                            && read.shape(i).equals(samples.shape(i));
         }
         return same;
+    }
+
+    /**
+     * Stands in for a key that can be stored but begins no line, so that a restore brings it back
+     * and all else about it is checked. One that no names make stays as it is, and fails.
+     */
+    private static SeriesKey writable(SeriesKey key) {
+        boolean wellFormed =
+                !key.measurement().isEmpty()
+                        && SeriesKey.of(key.measurement(), key.tags()).equals(key);
+        return wellFormed
+                ? SeriesKey.ofCanonical(UNWRITABLE.matcher(key.toString()).replaceAll("_"))
+                : key;
+    }
+
+    private static Map<String, FieldValue> fields(Rows rows, int row) {
+        Map<String, FieldValue> fields = new HashMap<>();
+        for (int column = 0; column < rows.shape(row).size(); column++) {
+            fields.put(rows.shape(row).name(column), rows.value(row, column));
+        }
+        return fields;
     }
 
     /** Rows that show each series and each shape. */

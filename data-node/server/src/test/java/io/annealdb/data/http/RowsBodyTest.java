@@ -3,6 +3,7 @@ package io.annealdb.data.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
@@ -17,12 +18,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RowsBodyTest {
     private static final long ONE = Double.doubleToRawLongBits(1);
@@ -80,6 +83,18 @@ class RowsBodyTest {
         assertThat(api.written.get(0).retentionPolicy()).isEqualTo("week");
     }
 
+    /** Remote write and INTO make such series, and a restore brings them back. */
+    @ParameterizedTest
+    @ValueSource(strings = {"#m", "m,error=a\nb,job=x", "m,volume=C:\\"})
+    void aSeriesThatBeginsNoLineIsStoredAsItIs(String key) {
+        SeriesKey series = SeriesKey.ofCanonical(key);
+        Map<String, FieldValue> fields = Map.of("f", new FieldValue.FloatValue(1));
+        Rows rows = Rows.builder().add(series, 5, Stamp.NONE, fields).build();
+
+        assertThat(post("/write/rows", RowsCodec.encode(rows)).statusCode()).isEqualTo(204);
+        assertThat(api.written.get(0).rows().series(0)).isEqualTo(series);
+    }
+
     /** Beside a good row, one that lines cannot bring, or bring as another. */
     @ParameterizedTest
     @CsvSource(
@@ -90,7 +105,6 @@ class RowsBodyTest {
                 "'m,b=1,a=2'     | f    | FLOAT    | 0                   | 5",
                 "'m,a='          | f    | FLOAT    | 0                   | 5",
                 "'m v=1 7\nm'    | f    | FLOAT    | 0                   | 5",
-                "'#m'            | f    | FLOAT    | 0                   | 5",
                 "''              | f    | FLOAT    | 0                   | 5",
                 "'m,h=a'         | ''   | FLOAT    | 0                   | 5",
                 "'m,h=a'         | f    | FLOAT    | 9218868437227405312 | 5",

@@ -20,6 +20,9 @@ import java.util.TreeMap;
 public final class HistoryImport {
     private static final int BATCH_BYTES = 1 << 20;
 
+    /** No shard has so many bytes: an import that finds this noted begins anew. */
+    private static final long NEVER_THE_SAME = -1;
+
     /** So often it is noted which shards are stored. */
     private static final Duration NOTE = Duration.ofSeconds(5);
 
@@ -121,7 +124,7 @@ public final class HistoryImport {
                     continue;
                 }
                 read(shard, sender, progress);
-                read.put(shard.number(), shard.bytes());
+                read.put(shard.number(), shard.isWritten() ? NEVER_THE_SAME : shard.bytes());
                 if (sent.isPresent() && sender.isStored(sent.get().mark)) {
                     long begun = System.nanoTime();
                     state.finished(sent.get().shards, sent.get().tally);

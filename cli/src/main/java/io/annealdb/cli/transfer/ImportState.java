@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -72,10 +73,20 @@ final class ImportState {
      */
     void check(long part, long content) {
         if (done.getOrDefault(part, content) != content) {
-            done.clear();
-            damaged.clear();
-            tally = new Tally();
+            clear();
         }
+    }
+
+    /** Begins anew. */
+    void clear() {
+        done.clear();
+        damaged.clear();
+        tally = new Tally();
+    }
+
+    /** What a part was when it was stored; empty if it was not. */
+    OptionalLong contentOf(long part) {
+        return isDone(part) ? OptionalLong.of(done.get(part)) : OptionalLong.empty();
     }
 
     boolean isDone(long part) {

@@ -7,23 +7,22 @@ import io.annealdb.points.line.LineBuffer;
 import io.annealdb.points.line.LineProtocol;
 import io.annealdb.points.line.ParsedLines;
 import io.annealdb.points.line.Precision;
+import io.annealdb.query.ast.DatabaseStatement;
+import io.annealdb.query.ast.Statement;
+import io.annealdb.query.grammar.InfluxQl;
+import io.annealdb.query.grammar.ParseException;
 import io.annealdb.transfer.lines.LineFile;
 import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /** Brings line protocol as it stands in a file, or comes over a pipe. */
 public final class LinesImport {
     private static final int BATCH_BYTES = 1 << 20;
-
-    /** So many batches are stored before it is noted; an import that goes on passes them over. */
-    private static final int STEP = 64;
 
     private static final int BAD_LINES_MAX = 10;
 
@@ -32,7 +31,7 @@ public final class LinesImport {
     private final String name;
     private final long bytes;
     private Set<String> bad = new LinkedHashSet<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
     private Tally tally = new Tally();
 
     /**
@@ -49,12 +48,12 @@ public final class LinesImport {
     public ImportReport run() throws IOException {
         if (plan.dryRun()) {
             read(new Reader(null, null, null));
-            return Reports.ofDryRun(tally, bad, List.of());
+            return Reports.ofDryRun(tally, bad, List.copyOf(notes));
         }
         Statements statements = new Statements(plan.http(), plan.nodes());
         if (!plan.withPoints()) {
             read(new Reader(statements, null, null));
-            return Reports.ofMetadata(notes);
+            return Reports.ofMetadata(List.copyOf(notes));
         }
         ImportState state = ImportState.open(plan.state());
         bad = state.damaged();
@@ -62,13 +61,18 @@ public final class LinesImport {
         try (LineSender sender =
                 new LineSender(
                         plan.http(), plan.nodes(), plan.connections(), plan.bytesPerSecond())) {
-            Reader reader = new Reader(statements, sender, state);
+            Reader reader = new Reader(statements, sender, new ResumedSteps(state));
             read(reader);
             reader.note();
             refused = sender.refusals();
         }
         ImportReport report =
-                Reports.of(state.tally(), new Comparison(statements), bad, refused, notes);
+                Reports.of(
+                        state.tally(),
+                        new Comparison(statements),
+                        bad,
+                        refused,
+                        List.copyOf(notes));
         state.forget();
         return report;
     }
@@ -91,24 +95,22 @@ public final class LinesImport {
     private final class Reader implements LineFile.Visitor {
         private final Statements statements;
         private final LineSender sender;
-        private final ImportState state;
+        private final ResumedSteps steps;
         private final ImportProgress progress = new ImportProgress(plan.terminal(), bytes);
-        private long batch;
-        private long content; // of the first batch of the step
 
         /**
          * @param statements null: none is run
-         * @param sender null, and state too: no line is written
+         * @param sender null, and steps too: no line is written
          */
-        Reader(Statements statements, LineSender sender, ImportState state) {
+        Reader(Statements statements, LineSender sender, ResumedSteps steps) {
             this.statements = statements;
             this.sender = sender;
-            this.state = state;
+            this.steps = steps;
         }
 
         @Override
         public void statement(String influxQl) throws IOException {
-            if (statements == null) {
+            if (statements == null || !isWanted(influxQl)) {
                 return;
             }
             try {
@@ -120,35 +122,51 @@ public final class LinesImport {
 
         @Override
         public void take(String database, String policy, LineBuffer lines) throws IOException {
-            byte[] text = lines.toBytes();
-            if (state != null && batch % STEP == 0) {
-                CRC32C crc = new CRC32C();
-                crc.update(text);
-                content = crc.getValue();
-                state.check(batch / STEP, content);
-            }
-            if (state != null && state.isDone(batch / STEP)) {
-                batch++;
+            if (!plan.wants(database) || !plan.wantsPolicy(policy)) {
+                notes.add(
+                        "lines of "
+                                + database
+                                + "."
+                                + policy
+                                + " are left out: --db and --retention choose");
                 return;
             }
-            long before = tally.values();
-            count(database, policy, text);
-            if (sender != null) {
-                sender.take(database, policy, lines);
+            byte[] text = lines.toBytes();
+            if (steps == null || !steps.isStored(database, policy, text)) {
+                long before = tally.values();
+                count(database, policy, text);
+                if (sender != null) {
+                    sender.take(database, policy, lines);
+                }
+                progress.sent(name, tally.values() - before);
             }
-            progress.sent(name, tally.values() - before);
-            if (++batch % STEP == 0) {
+            if (steps != null && steps.isStepFull()) {
                 note();
             }
         }
 
         void note() throws IOException {
-            if (sender != null) {
-                sender.finish();
-                state.finished(Map.of(Math.max(0, batch - 1) / STEP, content), tally);
-                tally = new Tally();
-            }
+            sender.finish();
+            steps.endStep(tally);
+            tally = new Tally();
         }
+    }
+
+    /** What cannot be parsed is sent, for the cluster to say so. */
+    private boolean isWanted(String influxQl) {
+        try {
+            return InfluxQl.parse(influxQl, Map.of()).stream().allMatch(this::isWanted);
+        } catch (ParseException e) {
+            return true;
+        }
+    }
+
+    private boolean isWanted(Statement statement) {
+        if (statement instanceof DatabaseStatement.CreateDatabase create) {
+            return plan.wants(create.name());
+        }
+        return !(statement instanceof DatabaseStatement.CreateRetentionPolicy create)
+                || plan.wants(create.database());
     }
 
     private void count(String database, String policy, byte[] lines) {

@@ -36,9 +36,14 @@ record RemoteShard(RemoteInflux server, RemoteSchema schema, long number, long s
     }
 
     @Override
+    public boolean isWritten() {
+        return end / MILLI > System.currentTimeMillis();
+    }
+
+    @Override
     public void read(PointSink sink, Tally tally, ReadObserver observer, int batchBytes)
             throws IOException {
-        boolean current = end / MILLI > System.currentTimeMillis(); // new fields may have come
+        boolean current = isWritten(); // new fields may have come
         RemoteQuestions questions =
                 new RemoteQuestions(database(), policy(), start, end, schema.measurements(current));
         AnswerRows rows = new AnswerRows(database(), policy(), sink, tally, batchBytes);

@@ -27,6 +27,11 @@ public interface History {
         /** What there is to read, packed as it may be. */
         long bytes();
 
+        /** Whether points may come without a change of {@link #bytes}: then it is never done. */
+        default boolean isWritten() {
+            return false;
+        }
+
         /**
          * Gives all points in batches.
          *

@@ -129,6 +129,7 @@ public final class LineFile {
     private int lineEnd() throws IOException {
         boolean fields = false;
         boolean text = false;
+        boolean value = false; // a quote in the name of a field begins no string
         int within = -1; // the first line end in a string; as all here, from the line's begin
         for (int at = 0; ; at++) {
             if (from + at >= to && !fill(at)) {
@@ -148,7 +149,9 @@ public final class LineFile {
                 at++; // whatever follows has no meaning of its own
             } else if (each == ' ' && !text) {
                 fields = true;
-            } else if (each == '"' && fields) {
+            } else if ((each == '=' || each == ',') && fields && !text) {
+                value = each == '=';
+            } else if (each == '"' && value) {
                 text = !text;
             }
         }

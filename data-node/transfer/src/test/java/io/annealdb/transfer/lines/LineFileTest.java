@@ -75,6 +75,15 @@ class LineFileTest {
     }
 
     @Test
+    void aQuoteInTheNameOfAFieldHidesNoChangeOfDatabase() throws IOException {
+        String file = "pipe 3\"=1 1\n# CONTEXT-DATABASE:b\npipe 3\"=2 1\n";
+
+        read(file.getBytes(StandardCharsets.UTF_8), "a", 1 << 20);
+
+        assertThat(found).containsExactly("a.: pipe 3\"=1 1\n", "b.: pipe 3\"=2 1\n");
+    }
+
+    @Test
     void anExportSaysWhereItsLinesBelong() throws IOException {
         byte[] plain = EXPORT.getBytes(StandardCharsets.UTF_8);
         for (byte[] file : List.of(plain, gzip(EXPORT), Zstd.compress(plain))) {

@@ -5,7 +5,8 @@ public final class QueryException extends RuntimeException {
     private enum Kind {
         LASTING,
         PASSING,
-        TOO_COSTLY
+        TOO_COSTLY,
+        OVER_LIMIT
     }
 
     private final Kind kind;
@@ -31,6 +32,16 @@ public final class QueryException extends RuntimeException {
     /** For a query that was ended since it took too long, or too much memory. */
     public static QueryException tooCostly(String message) {
         return new QueryException(message, null, Kind.TOO_COSTLY);
+    }
+
+    /** For more points, series or buckets than the operator allows. */
+    public static QueryException overLimit(String message) {
+        return new QueryException(message, null, Kind.OVER_LIMIT);
+    }
+
+    /** Whether the same statement may succeed over less time, and in no other way. */
+    public boolean isOverLimit() {
+        return kind == Kind.OVER_LIMIT;
     }
 
     /** Whether the same statement may succeed later, nothing else being changed. */

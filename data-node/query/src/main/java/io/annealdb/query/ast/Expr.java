@@ -12,7 +12,13 @@ public sealed interface Expr {
     record Binary(Operator operator, Expr left, Expr right) implements Expr {
         @Override
         public String toString() {
-            return left + " " + operator.text() + " " + right;
+            // A sign is parsed as a product, and a / -1 * b would be another one.
+            boolean regroups =
+                    right instanceof Binary
+                            && (operator == Operator.DIV
+                                    || operator == Operator.MOD
+                                    || operator == Operator.BIT_AND);
+            return left + " " + operator.text() + " " + (regroups ? "(" + right + ")" : right);
         }
     }
 

@@ -5,12 +5,14 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.ServerStatement.CreateContinuousQuery;
+import io.annealdb.query.ast.Source;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.grammar.ParseException;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.SelectCompiler;
 import io.annealdb.query.plan.TimeBuckets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -94,6 +96,29 @@ public final class ContinuousQuery {
         long cut = buckets.start(start + most);
         return Optional.of(
                 cut < end ? new Run(start, cut, cut) : new Run(start, end, runs.start(now)));
+    }
+
+    /** Whether it may write what another one reads; all their names are qualified. */
+    public boolean feeds(ContinuousQuery other) {
+        return isReadBy(other.statement.select());
+    }
+
+    private boolean isReadBy(SelectStatement select) {
+        return select.sources().stream()
+                .anyMatch(
+                        source ->
+                                source instanceof Source.Subquery inner
+                                        ? isReadBy(inner.select())
+                                        : writes((Source.Measurement) source));
+    }
+
+    private boolean writes(Source.Measurement read) {
+        Source.Measurement into = statement.select().into();
+        return Objects.equals(into.database(), read.database())
+                && Objects.equals(into.retentionPolicy(), read.retentionPolicy())
+                && (into.name().isEmpty()
+                        || read.name() == null
+                        || into.name().equals(read.name()));
     }
 
     /** What a run selects; conditions on time that stand in the query give way, as in InfluxDB. */

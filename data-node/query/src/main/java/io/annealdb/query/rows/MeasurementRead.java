@@ -454,7 +454,7 @@ public final class MeasurementRead {
         void points(long count) {
             points += count;
             if (pointsMax > 0 && points > pointsMax) {
-                throw new QueryException(
+                throw QueryException.overLimit(
                         "max-select-point limit exceeed: (" + points + "/" + pointsMax + ")");
             }
         }

@@ -48,7 +48,7 @@ public record SeriesLimits(long start, long end, long seriesMax) {
 
     static void check(long series, long seriesMax) {
         if (seriesMax > 0 && series > seriesMax) {
-            throw new QueryException(
+            throw QueryException.overLimit(
                     "max-select-series limit exceeded: (" + series + "/" + seriesMax + ")");
         }
     }

@@ -67,7 +67,7 @@ final class FilledPoints implements Iterator<CallPoint> {
         // A range with a beginning was measured before anything was read.
         long max = configured > 0 && !select.lowerBound() ? configured : QueryLimits.BUCKETS_MAX;
         if (buckets > max) {
-            throw new QueryException(
+            throw QueryException.overLimit(
                     "max-select-buckets limit exceeded: (" + buckets + "/" + max + ")");
         }
     }

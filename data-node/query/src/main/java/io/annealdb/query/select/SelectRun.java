@@ -50,7 +50,7 @@ abstract class SelectRun implements QueryResult {
                         select.bucket(select.maxTime() - 1), // as InfluxDB counts
                         select.interval());
         if (buckets > max) {
-            throw new QueryException(
+            throw QueryException.overLimit(
                     "max-select-buckets limit exceeded: (" + buckets + "/" + max + ")");
         }
     }

@@ -120,7 +120,7 @@ final class HoltWinters implements Transformation {
     /** One value an interval; NaN where none is known. */
     private double[] evenly(long count) {
         if (count > QueryLimits.BUCKETS_MAX) {
-            throw new QueryException(
+            throw QueryException.overLimit(
                     "max-select-buckets limit exceeded: ("
                             + count
                             + "/"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.ServerStatement.CreateContinuousQuery;
 import io.annealdb.query.ast.Source;
+import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,6 +109,13 @@ class ContinuousQueryTest {
             }
         }
         assertThat(covered).isGreaterThanOrEqualTo(at("05:20:00"));
+    }
+
+    @Test
+    void aSignedDivisorStaysOneInTheTextThatIsKept() {
+        Statement select = InfluxQl.parse("SELECT sum(a) / -sum(b) FROM m", Map.of()).get(0);
+
+        assertThat(select).hasToString("SELECT sum(a) / (-1 * sum(b)) FROM m");
     }
 
     @Test

@@ -152,10 +152,37 @@ public final class ContinuousQueries implements Closeable {
         List<Due> due = new ArrayList<>();
         for (ContinuousQueryInfo query : image.continuousQueries()) {
             if (due.size() < TAKEN_MAX && !rests(query) && !runsElsewhere(query, image)) {
-                due(query, image).ifPresent(run -> due.add(new Due(query, run)));
+                due(query, image)
+                        .filter(run -> !waitsForAnother(query, run, image))
+                        .ifPresent(run -> due.add(new Due(query, run)));
             }
         }
         return due;
+    }
+
+    /**
+     * Whether a query that was made earlier has yet to write what a run reads. InfluxDB runs them
+     * in that order, and chains such as minutes to hours rely on it.
+     */
+    private boolean waitsForAnother(ContinuousQueryInfo query, Run run, ClusterImage image) {
+        return image.continuousQueries().stream()
+                .filter(other -> other.id() < query.id() && other.ranTo() < run.end())
+                .anyMatch(other -> isDueToFeed(other, parsed(query)));
+    }
+
+    private boolean isDueToFeed(ContinuousQueryInfo info, ContinuousQuery reader) {
+        try {
+            ContinuousQuery query = parsed(info);
+            return query.feeds(reader)
+                    && query.due(info.created(), info.ranTo(), nanos(clock.instant()), 1)
+                            .isPresent();
+        } catch (QueryException e) {
+            return false; // it never runs, which is logged at its own turn
+        }
+    }
+
+    private ContinuousQuery parsed(ContinuousQueryInfo info) {
+        return parsed.computeIfAbsent(info.id(), id -> ContinuousQuery.parse(info.text()));
     }
 
     private boolean rests(ContinuousQueryInfo query) {
@@ -173,8 +200,7 @@ public final class ContinuousQueries implements Closeable {
 
     private Optional<Run> due(ContinuousQueryInfo info, ClusterImage image) {
         try {
-            ContinuousQuery query =
-                    parsed.computeIfAbsent(info.id(), id -> ContinuousQuery.parse(info.text()));
+            ContinuousQuery query = parsed(info);
             long now = nanos(clock.instant());
             long later =
                     now - settings.runInterval().toNanos() * RunOrder.placeOf(self, info, image);
@@ -273,8 +299,10 @@ public final class ContinuousQueries implements Closeable {
             }
         } catch (QueryException e) {
             failed.inc();
-            over = !e.passes() && !e.isTooCostly() && !closed;
-            if (e.isTooCostly()) {
+            boolean tooLong =
+                    e.isTooCostly() || e.isOverLimit() && !inShortSteps.contains(info.id());
+            over = !e.passes() && !tooLong && !closed;
+            if (tooLong) {
                 inShortSteps.add(info.id());
             }
             LOG.warn(

@@ -279,4 +279,48 @@ class ContinuousQueriesTest {
         time.pass(Duration.ofMinutes(1));
         assertThat(runs).startsWith("13:00-13:02", "13:02-13:04", "13:04-13:05");
     }
+
+    @Test
+    void aGapThatIsOverALimitIsMadeUpForInShortStepsAndAShortStepIsGivenUp() {
+        time.pass(Duration.ofSeconds(30));
+        nodes.forEach(node -> node.queries.close());
+        time.pass(Duration.ofMinutes(5));
+        runs.clear();
+        failure = QueryException.overLimit("max-select-point limit exceeed");
+        during = () -> failure = runs.size() <= 2 ? failure : null;
+
+        new Node(2);
+        time.pass(Duration.ofSeconds(20));
+
+        assertThat(runs)
+                .containsExactly("13:00-13:05", "13:00-13:02", "13:02-13:04", "13:04-13:05");
+    }
+
+    @Test
+    void aQueryWaitsForAnEarlierOneThatWritesWhatItReads() throws MetaUnavailableException {
+        String text =
+                "CREATE CONTINUOUS QUERY second ON db BEGIN SELECT max(v) INTO y FROM (SELECT * FROM x)"
+                        + " GROUP BY time(5m) END";
+        time.pass(Duration.ofSeconds(30));
+        execute(
+                MetaCommand.newBuilder()
+                        .setCreateContinuousQuery(
+                                CreateContinuousQuery.newBuilder()
+                                        .setDatabase("db")
+                                        .setName("second")
+                                        .setText(text)));
+        time.pass(Duration.ofMinutes(4));
+        runs.clear();
+        QueryException away = QueryException.passing("no owner answers", null);
+        during =
+                () ->
+                        failure =
+                                runs.size() <= 4 && runs.get(runs.size() - 1).startsWith("13:04")
+                                        ? away
+                                        : null;
+
+        time.pass(Duration.ofSeconds(80));
+
+        assertThat(runs).hasSize(6).endsWith("13:04-13:05", "13:00-13:05");
+    }
 }

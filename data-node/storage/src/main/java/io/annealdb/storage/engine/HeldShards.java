@@ -351,5 +351,6 @@ final class HeldShards {
     void forget(ShardId id) throws IOException {
         list.remove(id);
         unopened.remove(id);
+        journal.forget(id);
     }
 }

@@ -54,7 +54,9 @@ final class IdleFlush {
         return (pause.compareTo(SHORT_PAUSE) < 0 ? pause : SHORT_PAUSE).dividedBy(4).plusMillis(1);
     }
 
-    /** Flushes what has paused for long enough. */
+    /**
+     * Flushes what has paused for long enough, and what never pauses and keeps the journal long.
+     */
     void look() {
         boolean merging = false;
         for (LocalShard shard : shards) {
@@ -62,8 +64,9 @@ final class IdleFlush {
             boolean idle = paused >= pause.toMillis();
             boolean full = shard.cacheSize().backlog() >= FILE_BYTES_MIN;
             try {
-                if ((idle || full && paused >= SHORT_PAUSE.toMillis())
-                        && shard.hasUnflushedRows()) {
+                boolean due =
+                        idle || full && paused >= SHORT_PAUSE.toMillis() || shard.holdsUpJournal();
+                if (due && shard.hasUnflushedRows()) {
                     shard.flush();
                 }
                 if (idle) {

@@ -41,6 +41,9 @@ public final class Journal implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
     private static final int OFFSET_BITS = 32;
 
+    /** Beyond those that the rows of all shards may fill. */
+    private static final int SPARE_SEGMENTS = 2;
+
     /** After a journal that is gone: above all numbers that it can have had. */
     private static final long NUMBERS_SKIPPED = 1 << 20;
 
@@ -307,6 +310,28 @@ public final class Journal implements Closeable {
             dropUnneeded();
         }
         return removed;
+    }
+
+    /** A shard that was never opened is gone. */
+    public synchronized void forget(ShardId shard) throws IOException {
+        if (finds.found.remove(shard) != null) {
+            dropUnneeded();
+        }
+    }
+
+    /**
+     * Whether a shard keeps many segments that are mostly of rows in block files. A start after a
+     * crash has all of the journal on the heap.
+     *
+     * @param needs the segment that the shard needs
+     * @param shareBytes the most that one shard has here
+     */
+    public synchronized boolean isHeldUpBy(long needs, long shareBytes) {
+        if (needs == NOTHING || needs != oldestNeeded()) {
+            return false;
+        }
+        long shards = needed.values().stream().mapToLong(Integer::longValue).sum();
+        return (log.activeNumber() - needs - SPARE_SEGMENTS) * segmentBytes > shards * shareBytes;
     }
 
     /** {@link #NOTHING} if no shard needs any. */

@@ -24,6 +24,7 @@ import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.read.ShardRoots;
 import io.annealdb.storage.shard.read.SubcellReader;
+import io.annealdb.storage.shard.state.JournalShare;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
 import io.annealdb.storage.shard.write.BlockSalvage;
@@ -253,6 +254,16 @@ public final class LocalShard implements Shard {
             }
         } finally {
             state.merging().unlock();
+        }
+    }
+
+    /** As {@link JournalShare#holdsUpJournal}. */
+    public boolean holdsUpJournal() {
+        state.lock().lock();
+        try {
+            return state.journaled().holdsUpJournal();
+        } finally {
+            state.lock().unlock();
         }
     }
 

@@ -57,6 +57,22 @@ class IdleFlushTest {
     }
 
     @Test
+    void aShardThatGetsLittleAndNeverPausesDoesNotKeepTheWholeJournal() throws Exception {
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        EngineOptions options =
+                new TestOptions().manyShards(1_000, 10).logSegmentBytes(1_000).build();
+        try (LocalEngine engine = TestEngine.open(disk, options, new StepScheduler())) {
+            for (int round = 0; round < 60; round++) {
+                LocalShard quiet = written(engine, 1, "x");
+                written(engine, 2, LONG.substring(0, 600)).flush();
+                lookAfter(Duration.ZERO, quiet);
+            }
+
+            assertThat(disk.list("journal")).hasSizeLessThan(8);
+        }
+    }
+
+    @Test
     void aWriterOfManySeriesThatPausesBetweenRoundsGetsNoFileForEach() throws Exception {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
         LocalShard shard = TestEngine.opened(fixture.shard);

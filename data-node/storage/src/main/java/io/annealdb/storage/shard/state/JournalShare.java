@@ -49,6 +49,11 @@ public final class JournalShare {
         bytes = Math.max(bytes, bytesMax);
     }
 
+    /** Whether a flush is due for the journal's sake. */
+    public boolean holdsUpJournal() {
+        return journal.isHeldUpBy(Math.min(needs, flushingNeeds), bytesMax);
+    }
+
     /** Rows that the journal had when it was opened. */
     public List<Journal.Found> found(long from) {
         return journal.found(shard, from);

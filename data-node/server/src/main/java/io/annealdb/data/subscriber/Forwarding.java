@@ -74,17 +74,30 @@ final class Forwarding {
             return;
         }
         try {
-            senders.execute(
-                    () -> {
-                        try {
-                            send(rows);
-                        } finally {
-                            room.giveBack(bytes);
-                        }
-                    });
+            senders.execute(new Sending(rows, bytes));
         } catch (RejectedExecutionException | OutOfMemoryError full) { // or no thread for it
             room.giveBack(bytes);
             counters.dropped().mark();
+        }
+    }
+
+    /** A write that has taken room. */
+    private final class Sending implements Runnable {
+        private final Rows rows;
+        private final long bytes;
+
+        Sending(Rows rows, long bytes) {
+            this.rows = rows;
+            this.bytes = bytes;
+        }
+
+        @Override
+        public void run() {
+            try {
+                send(rows);
+            } finally {
+                room.giveBack(bytes);
+            }
         }
     }
 
@@ -139,6 +152,6 @@ final class Forwarding {
 
     /** Drops what waits. */
     void close() {
-        senders.shutdownNow();
+        senders.shutdownNow().forEach(waiting -> room.giveBack(((Sending) waiting).bytes));
     }
 }

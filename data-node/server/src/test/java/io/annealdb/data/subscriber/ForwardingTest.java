@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class ForwardingTest {
     private final ForwardingCounters counters = ForwardingCounters.in(new MetricRegistry());
     private final List<String> arrived = new CopyOnWriteArrayList<>();
+    private final ForwardingRoom room = new ForwardingRoom(1 << 30);
     private Forwarding forwarding;
 
     private Forwarding to(boolean all, Destination... destinations) {
@@ -30,7 +31,7 @@ class ForwardingTest {
                         List.of(destinations),
                         new SubscriberSettings(true, Duration.ofSeconds(1), false, "", 1, 2),
                         counters,
-                        new ForwardingRoom(1 << 30));
+                        room);
         return forwarding;
     }
 
@@ -99,6 +100,26 @@ class ForwardingTest {
         assertThat(counters.dropped().getCount()).isEqualTo(2);
         stuck.countDown();
         await().atMost(Duration.ofMinutes(1)).until(() -> arrived.size() == 3);
+    }
+
+    @Test
+    void whatWaitsForADroppedSubscriptionGivesItsRoomBack() {
+        Destination hanging =
+                lines -> {
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException e) {
+                        throw new IOException(e);
+                    }
+                };
+        Forwarding full = to(true, hanging);
+        for (int i = 0; i < 3; i++) {
+            full.offer(rows(i));
+        }
+
+        full.close();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> room.take(1 << 30));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import javax.management.ListenerNotFoundException;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
@@ -29,8 +30,9 @@ final class HeapWatch implements AutoCloseable {
 
     private static final Duration RECENT = Duration.ofSeconds(5);
 
-    /** That of G1 which does not look at all old objects. */
-    private static final String SMALL_COLLECTIONS = "G1 Young Generation";
+    /** Those of G1 that leave garbage among old objects; the second is listed from Java 20 on. */
+    private static final Set<String> SMALL_COLLECTIONS =
+            Set.of("G1 Young Generation", "G1 Concurrent GC");
 
     private final NotificationEmitter memory =
             (NotificationEmitter) ManagementFactory.getMemoryMXBean();
@@ -103,7 +105,7 @@ final class HeapWatch implements AutoCloseable {
         MemoryUsage now = old.getUsage();
         return now.getUsed() > now.getMax() * FULL_WITH_GARBAGE
                 || ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
-                        .filter(collector -> !collector.getName().equals(SMALL_COLLECTIONS))
+                        .filter(collector -> !SMALL_COLLECTIONS.contains(collector.getName()))
                         .map(GarbageCollectorMXBean::getLastGcInfo)
                         .anyMatch(last -> last != null && leftLittle(last, old.getPoolName()));
     }

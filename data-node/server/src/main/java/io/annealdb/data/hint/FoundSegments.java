@@ -69,7 +69,7 @@ final class FoundSegments {
     /** Reads a segment, and knows it then; false if it is the newest and there is nothing in it. */
     private boolean examine(HintSegment segment, boolean last) throws IOException {
         RecordScan scan = segment.read(HintSegment.Reader.NONE);
-        if (last && scan.torn() && !scan.damaged()) {
+        if (last && !scan.isWhole() && !scan.damaged()) {
             cutTail(segment, scan.goodEnd());
             if (scan.goodEnd() == 0) {
                 return false;

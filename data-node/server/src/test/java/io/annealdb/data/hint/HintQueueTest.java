@@ -162,6 +162,15 @@ class HintQueueTest {
     }
 
     @Test
+    void aSegmentThatGotNoHeaderIsNoLoss() throws Exception {
+        open(0, 300).close();
+        disk.put(segment(1), new byte[0]);
+
+        assertThat(drain(open(0, 300))).isEmpty();
+        assertThat(damage).isEmpty();
+    }
+
+    @Test
     void aDamagedSegmentIsSetAsideAndItsGoodHintsAreKept() throws Exception {
         HintQueue queue = open(0, 300);
         for (int i = 0; i < 6; i++) {

@@ -15,13 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Brings what lies on disk, a shard after another. */
 public final class HistoryImport {
     private static final int BATCH_BYTES = 1 << 20;
-
-    /** No shard has so many bytes: an import that finds this noted begins anew. */
-    private static final long NEVER_THE_SAME = -1;
 
     /** So often it is noted which shards are stored. */
     private static final Duration NOTE = Duration.ofSeconds(5);
@@ -118,13 +116,16 @@ public final class HistoryImport {
                         plan.http(), plan.nodes(), plan.connections(), plan.bytesPerSecond())) {
             Optional<Sent> sent = Optional.empty();
             long next = System.nanoTime() + NOTE.toNanos();
-            for (History.StoredShard shard : shards) {
+            Map<Boolean, List<History.StoredShard>> written =
+                    shards.stream()
+                            .collect(Collectors.partitioningBy(History.StoredShard::isWritten));
+            for (History.StoredShard shard : written.get(false)) {
                 if (state.isDone(shard.number())) {
                     progress.pass(shard.bytes());
                     continue;
                 }
                 read(shard, sender, progress);
-                read.put(shard.number(), shard.isWritten() ? NEVER_THE_SAME : shard.bytes());
+                read.put(shard.number(), shard.bytes());
                 if (sent.isPresent() && sender.isStored(sent.get().mark)) {
                     long begun = System.nanoTime();
                     state.finished(sent.get().shards, sent.get().tally);
@@ -141,6 +142,11 @@ public final class HistoryImport {
                 state.finished(sent.get().shards, sent.get().tally);
             }
             state.finished(read, tally);
+            tally = state.tally(); // what follows is compared, and never noted as done
+            for (History.StoredShard shard : written.get(true)) {
+                read(shard, sender, progress);
+            }
+            sender.finish();
             return sender.refusals();
         } finally {
             progress.end();

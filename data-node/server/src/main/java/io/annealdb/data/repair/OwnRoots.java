@@ -20,12 +20,16 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What this node says of its copies. To a repair it answers behind a fence, and remembers on disk
  * what it has answered (rules.md R2, R3); docs/decisions/0005-settling.md.
  */
 final class OwnRoots {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnRoots.class);
+
     private final NodeId self;
     private final OwnCopies copies;
     private final ImageCache images;
@@ -51,9 +55,7 @@ final class OwnRoots {
         try {
             copies.knowOwners(asked.shard(), asked.ownerEpoch());
             shard = copies.find(asked.shard());
-            if (shard.isPresent()) {
-                shard.get().scrub().checkPresence();
-            }
+            shard.ifPresent(OwnRoots::checkPresence);
         } catch (IOException e) {
             return new OwnerRoot(self, ReplicaHealth.DAMAGED, untold(), 0, 0, e.getMessage());
         }
@@ -62,6 +64,15 @@ final class OwnRoots {
                         () ->
                                 new OwnerRoot(
                                         self, ReplicaHealth.UNKNOWN, ShardRoot.EMPTY, 0, 0, ""));
+    }
+
+    /** Where the files cannot be listed just now, the copy counts as what it was. */
+    private static void checkPresence(Shard shard) {
+        try {
+            shard.scrub().checkPresence();
+        } catch (IOException e) {
+            LOG.debug("The files of {} are not checked", shard, e);
+        }
     }
 
     /** Nobody may take a copy that fails for one that is empty, and so for equal to another. */

@@ -120,7 +120,7 @@ public final class LocalEngine implements Engine {
         MergeQueue merges = new MergeQueue(scheduler::execute, this::merge);
         this.owner =
                 new ShardOwner(
-                        identity.shards(),
+                        identity,
                         open,
                         gate,
                         new CompactionRate(

@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 
 /** What shards ask of their engine while they are open, and how they are opened. */
 final class ShardOwner implements ShardServices.Owner {
+    private final FolderIdentity identity;
     private final ShardList list;
     private final OpenShards open;
     private final WriteGate gate;
@@ -31,7 +32,7 @@ final class ShardOwner implements ShardServices.Owner {
     private final InstantSource clock;
 
     ShardOwner(
-            ShardList list,
+            FolderIdentity identity,
             OpenShards open,
             WriteGate gate,
             CompactionRate compactionRate,
@@ -39,7 +40,8 @@ final class ShardOwner implements ShardServices.Owner {
             Executor threads,
             CacheRelief caches,
             InstantSource clock) {
-        this.list = list;
+        this.identity = identity;
+        this.list = identity.shards();
         this.open = open;
         this.gate = gate;
         this.compactionRate = compactionRate;
@@ -62,6 +64,14 @@ final class ShardOwner implements ShardServices.Owner {
     @Override
     public void checkRoom(long bytes) throws IOException {
         gate.checkRoom(bytes);
+    }
+
+    @Override
+    public void checkFolder() throws IOException {
+        if (gate.isFolderGone() || identity.isGone()) {
+            gate.folderIsGone();
+            throw new IOException(gate.standingRefusal());
+        }
     }
 
     @Override
@@ -100,6 +110,7 @@ final class ShardOwner implements ShardServices.Owner {
         return new HeldShard.Opener() {
             @Override
             public LocalShard open(ShardSpec spec, ShardOpening opening) throws IOException {
+                checkFolder();
                 Optional<ShardList.Entry> entry = list.entry(spec.id());
                 List<Delete> kept = store.keptDeletes(spec.grid().range());
                 LocalShard shard;

@@ -23,7 +23,6 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.ShardCondition;
-import io.annealdb.storage.shard.state.ShardFiles;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -519,23 +518,19 @@ public final class HeldShard implements Shard {
             LocalShard shard = open;
             if (shard != null) {
                 shard.scrub().checkPresence();
-            } else if (rest.files() > 0 && blockFilesPresent() < rest.files()) {
-                openToFindLoss();
+            } else if (rest.files() > 0
+                    && !new RestingFiles(services, spec).arePresent(rest, health())) {
+                recoverAtRest();
             }
         }
+    }
 
-        private long blockFilesPresent() throws IOException {
-            return services.root().list(ShardFolders.dataFolder(spec)).stream()
-                    .filter(name -> name.endsWith(ShardFiles.SUFFIX))
-                    .count();
-        }
-
-        private void openToFindLoss() throws IOException {
-            synchronized (HeldShard.this) {
-                if (!gone) {
-                    lookAndRest(shard -> shard);
-                }
-            }
+    /** An empty log is begun again; all else the opening finds, and reports as a loss. */
+    private synchronized void recoverAtRest() throws IOException {
+        if (!gone && open == null) {
+            services.owner().checkFolder();
+            new RestingFiles(services, spec).restoreLog();
+            lookAndRest(shard -> shard);
         }
     }
 

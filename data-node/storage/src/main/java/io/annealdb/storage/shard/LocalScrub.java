@@ -115,6 +115,7 @@ final class LocalScrub implements ShardScrub {
         if (!shard.hasFolders() || shard.isClosed() || Removals.in(shard).isEmpty()) {
             return;
         }
+        shard.services().owner().checkFolder();
         Removals removals;
         shard.maintenance().lock();
         try {

@@ -114,6 +114,21 @@ class RemovedFilesTest {
         fixture.assertHolds();
     }
 
+    @ParameterizedTest
+    @CsvSource({"wal,WHOLE", "DATA/manifest,DAMAGED", "DATA/deletes,DAMAGED"})
+    void aClosedShardIsLookedAfterToo(String name, ShardHealth health) throws IOException {
+        fixture.shard.flush();
+        assertThat(((HeldShard) fixture.shard).rest()).isTrue();
+        remove(name);
+
+        aMinutePasses();
+
+        assertThat(fixture.shard.health()).isEqualTo(health);
+        fixture.crash();
+        assertThat(fixture.shard.health()).isEqualTo(health);
+        fixture.assertHolds();
+    }
+
     @Test
     void anEmptiedFolderTakesNoWrites() throws IOException {
         for (String name : fixture.disk.list("")) {
@@ -124,6 +139,8 @@ class RemovedFilesTest {
 
         assertThat(fixture.engine.writeRefusal()).get().asString().contains("Stop the node");
         assertThatThrownBy(() -> store(3)).isInstanceOf(WritesRefusedException.class);
+        assertThatThrownBy(fixture.shard.scrub()::checkPresence).hasMessageContaining("emptied");
+        assertThat(fixture.shard.health()).as("it may be put back").isEqualTo(ShardHealth.WHOLE);
         assertThat(fixture.disk.files()).isEmpty();
     }
 }

@@ -48,6 +48,13 @@ public record ShardServices(
          */
         void checkRoom(long bytes) throws IOException;
 
+        /**
+         * Asked before missing files are taken for a loss.
+         *
+         * @throws IOException if the whole data folder is gone: it may be put back as it was
+         */
+        void checkFolder() throws IOException;
+
         /** Asked again and again by a merge that takes so much heap at its end. */
         void checkHeap(long bytes) throws HeapShortException;
 

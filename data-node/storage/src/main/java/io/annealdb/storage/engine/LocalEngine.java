@@ -456,7 +456,7 @@ public final class LocalEngine implements Engine {
             failure.of(() -> closeShard(shard, until));
         }
         databases.close(failure);
-        failure.of(journal::close);
+        failure.of(gate.isFolderGone() ? journal::abandon : journal::close);
         failure.of(identity::close);
         failure.of(folderLock::close);
         failure.rethrow();
@@ -465,7 +465,7 @@ public final class LocalEngine implements Engine {
     /** What there is no time to flush is in the logs, and read from there at the next start. */
     private void closeShard(HeldShard shard, long untilMillis) throws IOException {
         try {
-            if (clock.millis() <= untilMillis) {
+            if (clock.millis() <= untilMillis && !gate.isFolderGone()) {
                 shard.flush();
             }
         } finally {

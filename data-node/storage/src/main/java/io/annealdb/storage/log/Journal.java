@@ -343,6 +343,11 @@ public final class Journal implements Closeable {
         return log.bytes();
     }
 
+    /** Closes without a change on disk. */
+    public synchronized void abandon() throws IOException {
+        log.close();
+    }
+
     /** Closes; if no shard needs anything, the next start finds no record. */
     @Override
     public synchronized void close() throws IOException {

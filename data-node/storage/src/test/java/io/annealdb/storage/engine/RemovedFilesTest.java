@@ -141,6 +141,8 @@ class RemovedFilesTest {
         assertThatThrownBy(() -> store(3)).isInstanceOf(WritesRefusedException.class);
         assertThatThrownBy(fixture.shard.scrub()::checkPresence).hasMessageContaining("emptied");
         assertThat(fixture.shard.health()).as("it may be put back").isEqualTo(ShardHealth.WHOLE);
-        assertThat(fixture.disk.files()).isEmpty();
+        assertThatThrownBy(fixture.shard::flush).hasMessageContaining("emptied");
+        fixture.engine.close();
+        assertThat(fixture.disk.list("")).isEmpty();
     }
 }

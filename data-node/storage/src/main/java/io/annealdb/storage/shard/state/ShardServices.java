@@ -49,7 +49,7 @@ public record ShardServices(
         void checkRoom(long bytes) throws IOException;
 
         /**
-         * Asked before missing files are taken for a loss.
+         * Asked before missing files are taken for a loss, and before a flush makes folders.
          *
          * @throws IOException if the whole data folder is gone: it may be put back as it was
          */

@@ -181,6 +181,7 @@ public final class ShardState {
             if (active.isEmpty() && log.isEmpty() && !evenIfEmpty) {
                 return false;
             }
+            services.owner().checkFolder();
             makeFolders();
             flushingBelow = log.rotate();
             journaled.stepBack();

@@ -54,7 +54,7 @@ final class RowsBody {
         }
         return areLines(rows, now) && haveValues(rows)
                 ? new ParsedLines(rows.stamped(Stamp.NONE), List.of(), List.of())
-                : parsed(rows, IntStream.range(0, rows.size()).toArray(), now);
+                : parsed(rows, now);
     }
 
     private boolean areLines(Rows rows, long now) {
@@ -68,7 +68,7 @@ final class RowsBody {
             }
         }
         Rows samples = tried.build();
-        ParsedLines lines = parsed(samples, IntStream.range(0, samples.size()).toArray(), now);
+        ParsedLines lines = parsed(samples, now);
         Rows read = lines.rows();
         boolean same =
                 lines.errors().isEmpty()
@@ -120,9 +120,9 @@ final class RowsBody {
                 .toArray();
     }
 
-    private ParsedLines parsed(Rows rows, int[] some, long now) {
+    private ParsedLines parsed(Rows rows, long now) {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        for (int row : some) {
+        for (int row = 0; row < rows.size(); row++) {
             LineWriter.write(rows, row, lines);
             lines.write('\n');
         }

@@ -22,7 +22,7 @@ final class FolderWatch {
     private final FolderIdentity identity;
     private final Journal journal;
     private final Collection<HeldShard> shards;
-    private final WriteGate gate;
+    private final ShardOwner owner;
     private final StorageMetrics metrics;
     private int turn;
     private boolean closed;
@@ -31,12 +31,12 @@ final class FolderWatch {
             FolderIdentity identity,
             Journal journal,
             Collection<HeldShard> shards,
-            WriteGate gate,
+            ShardOwner owner,
             StorageMetrics metrics) {
         this.identity = identity;
         this.journal = journal;
         this.shards = shards;
-        this.gate = gate;
+        this.owner = owner;
         this.metrics = metrics;
     }
 
@@ -47,9 +47,7 @@ final class FolderWatch {
         }
         turn = (turn + 1) % LOOKS_PER_ROUND;
         try {
-            if (gate.isFolderGone() || identity.isGone()) {
-                gate.folderIsGone();
-            } else {
+            if (!owner.isFolderGone()) {
                 checkFiles();
             }
         } catch (IOException e) {

@@ -139,7 +139,7 @@ public final class LocalEngine implements Engine {
                 new ShardRemoval(
                         root, clock, identity.shards(), shards, databases, dropped, orphans, gate);
         this.coldMerges = new ColdMerges(shards.all(), options.coldAfter(), clock, metrics);
-        this.folderWatch = new FolderWatch(identity, journal, shards.all(), gate, metrics);
+        this.folderWatch = new FolderWatch(identity, journal, shards.all(), owner, metrics);
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
         registry.gauge("storage.series.heap.ratio", () -> (Gauge<Double>) seriesHeap::ratio);

@@ -68,10 +68,17 @@ final class ShardOwner implements ShardServices.Owner {
 
     @Override
     public void checkFolder() throws IOException {
-        if (gate.isFolderGone() || identity.isGone()) {
-            gate.folderIsGone();
+        if (isFolderGone()) {
             throw new IOException(gate.standingRefusal());
         }
+    }
+
+    /** Looks at the disk; once it is gone, writes are refused until the next start. */
+    boolean isFolderGone() throws IOException {
+        if (!gate.isFolderGone() && identity.isGone()) {
+            gate.folderIsGone();
+        }
+        return gate.isFolderGone();
     }
 
     @Override

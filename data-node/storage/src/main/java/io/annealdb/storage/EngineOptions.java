@@ -14,8 +14,8 @@ import java.time.Duration;
  * @param seriesOnHeapMax with so many in memory, the newest series of a database go into a file
  * @param compactAtFiles number of files of a shard at which some of them are merged
  * @param mergeBytesMax heap that a merge of files may take: files that need more stay apart
- * @param flushKeyBytesMax with more bytes of keys a flush writes several files; a merge makes files
- *     of up to twice as many
+ * @param flushKeyBytesMax with more bytes of keys or of statistics a flush writes several files; a
+ *     merge makes files of up to twice as many
  * @param fsyncDelay how long the first who waits for a log waits for others before it forces
  * @param flushAfterIdle a shard without writes for so long is flushed, sooner if it holds much;
  *     {@link Duration#ZERO}: never

@@ -166,6 +166,11 @@ public final class BlockFileWriter implements Closeable {
         return written + out.size();
     }
 
+    /** Of the blocks so far, unpacked: with few rows in each, more than their values take. */
+    public long statisticsBytes() {
+        return footer.statisticsBytes();
+    }
+
     /** Whether no row was added. */
     public boolean isEmpty() {
         return footer.rows() == 0;

@@ -107,6 +107,10 @@ final class FooterBuilder implements Closeable {
         indexBytes.written();
     }
 
+    long statisticsBytes() {
+        return statistics.rawBytes();
+    }
+
     long rows() {
         return rows;
     }
@@ -146,7 +150,7 @@ final class FooterBuilder implements Closeable {
         return out;
     }
 
-    private static byte[] stampSection(StampTable stamps) {
+    private static byte[] stampSection(StampTable stamps) throws IOException {
         ByteWriter out = new ByteWriter(4 * stamps.size() + 16);
         out.writeUnsigned(stamps.size());
         long hlc = 0;
@@ -157,6 +161,7 @@ final class FooterBuilder implements Closeable {
             hlc = stamps.hlc(i);
             rest = stamps.rest(i);
         }
+        Sections.checkLength(out.size());
         return out.toBytes();
     }
 

@@ -44,34 +44,35 @@ public final class MergeHeap {
         return sum;
     }
 
-    public static long bytes(List<BlockFile> files, int rowsPerBlock) {
-        long keys = ofAllSeries(files, file -> file.storedBytes(Sections.SERIES));
-        return KEY_COPIES * keys + besideKeys(files, rowsPerBlock);
+    /** How long the statistics of the new file are, about. */
+    public static long statisticsBytes(List<BlockFile> files, int rowsPerBlock) {
+        long statistics = files.stream().mapToLong(MergeHeap::statisticsBytes).sum();
+        if (!files.stream().allMatch(BlockFile::isLoaded)) {
+            return statistics; // as if no block became a part of another
+        }
+        long blocks = files.stream().mapToLong(BlockFile::blockCount).sum();
+        long rows = files.stream().mapToLong(file -> file.summary().rows()).sum();
+        // Blocks of few rows become fewer when files are merged, but each series has one.
+        double left = Math.min(blocks, seriesCount(files) + (double) rows / rowsPerBlock);
+        return Math.max(
+                (long) (statistics * left / Math.max(1, blocks)),
+                ofAllSeries(files, MergeHeap::statisticsBytes)); // or one for each of its shapes
     }
 
-    private static long besideKeys(List<BlockFile> files, int rowsPerBlock) {
-        long stamps = 0;
-        long statistics = 0;
-        long blocks = 0;
-        double full = 0;
-        RoaringBitmap series = new RoaringBitmap();
-        boolean loaded = true;
-        for (BlockFile file : files) {
-            stamps += file.rawBytes(Sections.STAMPS);
-            statistics += file.rawBytes(Sections.STATISTICS);
-            loaded &= file.isLoaded();
-        }
-        if (!loaded) {
-            return PER_STAMP_BYTE * stamps + statistics; // as if no block became a part of another
-        }
-        for (BlockFile file : files) {
-            blocks += file.blockCount();
-            full += (double) file.summary().rows() / rowsPerBlock;
-            series.or(file.ids());
-        }
-        // Blocks of few rows become fewer when files are merged, but each series has one.
-        double left = Math.min(blocks, series.getLongCardinality() + full);
-        long footer = (long) (statistics * left / Math.max(1, blocks));
-        return PER_STAMP_BYTE * stamps + Math.max(footer, PER_SERIES * series.getLongCardinality());
+    private static long statisticsBytes(BlockFile file) {
+        return file.rawBytes(Sections.STATISTICS);
+    }
+
+    private static long seriesCount(List<BlockFile> files) {
+        return RoaringBitmap.or(files.stream().map(BlockFile::ids).iterator()).getLongCardinality();
+    }
+
+    public static long bytes(List<BlockFile> files, int rowsPerBlock) {
+        long keys = ofAllSeries(files, file -> file.storedBytes(Sections.SERIES));
+        long stamps = files.stream().mapToLong(file -> file.rawBytes(Sections.STAMPS)).sum();
+        long series = files.stream().allMatch(BlockFile::isLoaded) ? seriesCount(files) : 0;
+        return KEY_COPIES * keys
+                + PER_STAMP_BYTE * stamps
+                + Math.max(statisticsBytes(files, rowsPerBlock), PER_SERIES * series);
     }
 }

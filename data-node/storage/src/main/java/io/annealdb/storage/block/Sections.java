@@ -88,7 +88,7 @@ final class Sections {
     static void checkLength(long rawBytes) throws IOException {
         if (rawBytes > RAW_BYTES_MAX) {
             throw new IOException(
-                    "a file with so many series cannot be read: its footer has a part of "
+                    "so large a file could not be read: its footer has a part of "
                             + rawBytes
                             + " bytes");
         }

@@ -125,6 +125,11 @@ final class StatisticsPieces {
             return plain;
         }
 
+        /** So far, unpacked. */
+        long rawBytes() {
+            return rawBytes + plain.size();
+        }
+
         private void pack() {
             byte[] frame = Zstd.compress(plain.toBytes(), Sections.LEVEL);
             if (frame.length == plain.size()) {

@@ -14,6 +14,7 @@ import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,34 @@ class MergeGroupsTest {
         assertThat(fixture.blockFiles()).hasSize(24);
         TestEngine.opened(fixture.shard).compact();
         assertThat(fixture.blockFiles()).hasSizeBetween(3, 8);
+        fixture.assertHolds();
+        fixture.restart();
+        fixture.assertHolds();
+    }
+
+    /** The statistics of a block take 40 bytes a float field, however few its rows. */
+    @Test
+    void manyFieldsAreFlushedIntoSeveralFilesThatStayApart() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().flushKeyBytesMax(15_000).build());
+        Map<String, FieldValue> fields = new HashMap<>();
+        for (int field = 0; field < 30; field++) {
+            fields.put("f" + field, new FieldValue.FloatValue(field));
+        }
+        for (int time = 0; time < 2; time++) {
+            Rows.Builder rows = Rows.builder();
+            for (int series = 10; series < 74; series++) {
+                SeriesKey key = SeriesKey.ofCanonical("m,id=" + series);
+                rows.add(key, time, new Stamp(1_000 + time, 1, 1), fields);
+            }
+            fixture.store(rows.build());
+            fixture.shard.flush();
+            fixture.scheduler.forget();
+        }
+        assertThat(fixture.blockFiles()).hasSize(8);
+
+        fixture.shard.compactFully();
+
+        assertThat(fixture.blockFiles()).hasSizeBetween(4, 8);
         fixture.assertHolds();
         fixture.restart();
         fixture.assertHolds();

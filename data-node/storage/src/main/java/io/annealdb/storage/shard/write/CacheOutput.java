@@ -60,23 +60,30 @@ final class CacheOutput {
     /**
      * @param sorted some of its series, in the order of their keys
      * @param mark up to which the cache is read
+     * @param statisticsBytesMax no further series is begun once the file has so many
+     * @return how many of the series were written: at least one, if there is any
      */
-    static void write(
+    static int write(
             RowCache cache,
             List<CachedSeries> sorted,
             long mark,
             KeptDeletes kept,
+            long statisticsBytesMax,
             BlockFileWriter writer)
             throws IOException {
         CacheOutput output = new CacheOutput(cache, mark, kept, writer);
         writer.expect(sorted.size());
-        for (int from = 0; from < sorted.size(); from += FETCHED) {
-            List<CachedSeries> some = sorted.subList(from, Math.min(from + FETCHED, sorted.size()));
+        int written = 0;
+        while (written < sorted.size() && writer.statisticsBytes() < statisticsBytesMax) {
+            List<CachedSeries> some =
+                    sorted.subList(written, Math.min(written + FETCHED, sorted.size()));
             cache.fetch(some, Long.MIN_VALUE);
             for (CachedSeries series : some) {
                 output.write(series);
             }
+            written += some.size();
         }
+        return written;
     }
 
     private void write(CachedSeries series) throws IOException {

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the cache of a shard into a block file, or several if its keys are too long for one.
+ * Writes the cache of a shard into a block file, or several if their footer would be too long for
+ * one.
  *
  * <pre>
  *   lock: log begins a segment, the cache steps back, an empty one takes its place
@@ -49,10 +50,11 @@ final class Flush {
         List<ShardFile> added = new ArrayList<>();
         try {
             try (Snapshot snapshot = shard.snapshot()) {
-                long keyBytesMax = shard.services().options().flushKeyBytesMax();
                 for (List<CachedSeries> part :
-                        CacheOutput.parts(snapshot.flushing(), keyBytesMax)) {
-                    added.addAll(write(snapshot, part));
+                        CacheOutput.parts(snapshot.flushing(), sectionBytesMax())) {
+                    for (int from = 0; from < part.size(); ) {
+                        from += writeFile(snapshot, part.subList(from, part.size()), added);
+                    }
                 }
                 digest.flushed(snapshot, added);
             }
@@ -70,17 +72,29 @@ final class Flush {
         dropSegments();
     }
 
-    /** Only the cache that stepped back is read; files and the active cache are left out. */
-    private List<ShardFile> write(Snapshot snapshot, List<CachedSeries> series) throws IOException {
+    /**
+     * Only the cache that stepped back is read; files and the active cache are left out.
+     *
+     * @return how many of the series the file has taken
+     */
+    private int writeFile(Snapshot snapshot, List<CachedSeries> series, List<ShardFile> added)
+            throws IOException {
         try (FileOutput output = new FileOutput(shard)) {
-            CacheOutput.write(
-                    snapshot.flushing(),
-                    series,
-                    snapshot.flushingMark(),
-                    snapshot.kept(),
-                    output.writer());
-            return output.finish(snapshot.kept().size());
+            int written =
+                    CacheOutput.write(
+                            snapshot.flushing(),
+                            series,
+                            snapshot.flushingMark(),
+                            snapshot.kept(),
+                            sectionBytesMax(),
+                            output.writer());
+            added.addAll(output.finish(snapshot.kept().size()));
+            return written;
         }
+    }
+
+    private long sectionBytesMax() {
+        return shard.services().options().flushKeyBytesMax();
     }
 
     private void dropSegments() throws IOException {

@@ -68,7 +68,12 @@ public final class LocalForgetting implements Forgetting {
                 file(
                         writer ->
                                 CacheOutput.write(
-                                        cache, sorted, cache.mark(), KeptDeletes.NONE, writer)));
+                                        cache,
+                                        sorted,
+                                        cache.mark(),
+                                        KeptDeletes.NONE,
+                                        Long.MAX_VALUE,
+                                        writer)));
         if (files.size() > FILES_MAX) {
             mergeInto(files);
         }

@@ -30,10 +30,15 @@ final class MergeGroups {
         return groups;
     }
 
-    /** Whether the heap has room for a merge of these, and one file for their keys. */
+    /**
+     * Whether the heap has room for a merge of these, and one file for their keys and statistics.
+     */
     static boolean fit(List<ShardFile> files, EngineOptions options) {
+        long sectionBytesMax = 2 * options.flushKeyBytesMax();
+        List<BlockFile> blocks = blocks(files);
         return heapBytes(files, options) <= options.mergeBytesMax()
-                && MergeHeap.keyBytes(blocks(files)) <= 2 * options.flushKeyBytesMax();
+                && MergeHeap.keyBytes(blocks) <= sectionBytesMax
+                && MergeHeap.statisticsBytes(blocks, options.rowsPerBlock()) <= sectionBytesMax;
     }
 
     static long heapBytes(List<ShardFile> files, EngineOptions options) {

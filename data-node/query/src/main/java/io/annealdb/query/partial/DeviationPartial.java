@@ -16,6 +16,9 @@ import java.util.List;
  * steps.
  */
 final class DeviationPartial implements PortablePartial {
+    /** The share of the squares that an addition may lose: a constant has no deviation. */
+    private static final double ROUNDING = 0x1p-104;
+
     private final boolean floats;
     private final boolean ascending;
     private final FewPoints few = new FewPoints();
@@ -163,7 +166,8 @@ final class DeviationPartial implements PortablePartial {
         double difference = squares[slot] - mean;
         double part = difference - squares[slot];
         double lost = (squares[slot] - (difference - part)) + (-mean - part);
-        return Math.max(0, difference + (lost + squaresLow[slot] - meanLow));
+        double distances = difference + (lost + squaresLow[slot] - meanLow);
+        return distances <= squares[slot] * ROUNDING * Math.sqrt(count) ? 0 : distances;
     }
 
     private void ensure(int slot) {

@@ -82,7 +82,7 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
                 (a, b) ->
                         a.value() instanceof Long x && b.value() instanceof Long y
                                 ? Long.compare(x, y)
-                                : Double.compare(a.number(), b.number());
+                                : compare(a.number(), b.number());
         this.byValueAndTime = (top ? byValue.reversed() : byValue).thenComparingLong(Point::time);
         this.better =
                 beside.breaksTiesByKey()
@@ -126,13 +126,18 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
         return false;
     }
 
+    /** The two zeros are equal. */
+    private static int compare(double a, double b) {
+        return Double.compare(a + 0.0, b + 0.0);
+    }
+
     /** False for most rows, which so cost no object. */
     private boolean mayBeat(Column column, int row, Point worst) {
         long bits = column.bits()[row];
         int order =
                 worst.value() instanceof Long whole
                         ? Long.compare(bits, whole)
-                        : Double.compare(Double.longBitsToDouble(bits), worst.number());
+                        : compare(Double.longBitsToDouble(bits), worst.number());
         return top ? order >= 0 : order <= 0;
     }
 

@@ -104,7 +104,7 @@ final class MetValues {
 
     private int entryOf(int slot, Column column, long bits) {
         if (texts == null) {
-            return entryOf(slot, Values.ordered(type == FieldType.FLOAT, bits), null);
+            return entryOf(slot, Values.orderedByValue(type == FieldType.FLOAT, bits), null);
         }
         byte[] text = column.texts()[(int) bits];
         // The hash is sent with the string: all releases have to compute the same.

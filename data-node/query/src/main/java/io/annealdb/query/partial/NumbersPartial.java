@@ -56,6 +56,10 @@ final class NumbersPartial implements PartialAggregate {
         return Values.ordered(floats, bits);
     }
 
+    private long key(long bits) {
+        return finish == Finish.MODE ? Values.orderedByValue(floats, bits) : ordered(bits);
+    }
+
     private Object value(long ordered) {
         return Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, ordered(ordered), null);
     }
@@ -71,7 +75,7 @@ final class NumbersPartial implements PartialAggregate {
                 if (withBeside && (others == null || !beside.ofTags())) {
                     others = beside.at(run, row);
                 }
-                here.add(ordered(column.bits()[row]), run.times()[row], others);
+                here.add(key(column.bits()[row]), run.times()[row], others);
             }
         }
         valueBytes += here.heapBytes() - before;

@@ -146,8 +146,8 @@ final class QuantilePartial implements PartialAggregate {
         }
         long[] keys = bag.keysUpTo(middle);
         double below = number(keys[0]);
-        double above = number(keys[1]);
-        return below + (above - below) / 2;
+        long apart = keys[1] - keys[0]; // of integers exact, unless it overflows
+        return below + (floats || apart < 0 ? number(keys[1]) - below : (double) apart) / 2;
     }
 
     private double number(long key) {

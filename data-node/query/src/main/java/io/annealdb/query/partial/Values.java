@@ -32,6 +32,11 @@ public final class Values {
         return floats ? bits ^ bits >> 63 & Long.MAX_VALUE : bits;
     }
 
+    /** The same where equal values must meet: the negative zero of floats becomes zero. */
+    static long orderedByValue(boolean floats, long bits) {
+        return floats && bits == Long.MIN_VALUE ? 0 : ordered(floats, bits);
+    }
+
     /** Writes a value, or several in an array, for {@link #read}. */
     static void write(Object value, ByteWriter out) {
         if (value instanceof Object[] several) {

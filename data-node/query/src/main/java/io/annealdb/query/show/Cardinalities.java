@@ -4,6 +4,8 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagValue;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryResult;
@@ -67,12 +69,29 @@ public final class Cardinalities {
                             : counted(reader.series(sources), SeriesKey::measurement, show);
             case TAG_KEY -> counts(reader.tagKeys(sources), Set::size, show);
             case FIELD_KEY -> counts(reader.fields(sources), Map::size, show);
-            case TAG_VALUES ->
-                    counted(
-                            TagValueReader.values(reader, sources, KeyFilter.of(show.keys()), true),
-                            TagValue::measurement,
-                            show);
+            case TAG_VALUES -> counted(measurementOfEachValue(show, reader), name -> name, show);
         };
+    }
+
+    /** A value that several of the tags have counts once. */
+    private Iterator<String> measurementOfEachValue(
+            ShowStatement.Cardinality show, SchemaReader reader) {
+        KeyFilter keys = KeyFilter.of(show.keys());
+        Iterator<TagValue> values = TagValueReader.values(reader, show.sources(), keys, true);
+        if (keys.named().filter(named -> named.size() == 1).isPresent()) {
+            return Iterators.transform(values, TagValue::measurement);
+        }
+        DistinctTexts distinct = new DistinctTexts(context);
+        values.forEachRemaining(
+                each -> {
+                    ByteWriter text = new ByteWriter(0);
+                    text.writeText(each.measurement());
+                    text.writeText(each.value());
+                    distinct.add(text.toBytes());
+                });
+        return Iterators.transform(
+                distinct.sorted(),
+                each -> new ByteReader(each.text(), 0, each.text().length).readText());
     }
 
     /** In InfluxDB's words, whether EXACT was written or not; of tag values it takes any time. */

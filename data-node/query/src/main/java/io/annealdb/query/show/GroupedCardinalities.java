@@ -105,24 +105,21 @@ final class GroupedCardinalities {
             SeriesKey series, GroupKey group, Predicate<String> chosen, DistinctTexts items) {
         switch (show.counted()) {
             case SERIES, FIELD_KEY -> items.add(group.bytes());
-            case MEASUREMENT ->
-                    items.add(item(group.withMeasurement(""), series.measurement(), ""));
-            case TAG_KEY -> series.tags().keySet().forEach(tag -> items.add(item(group, tag, "")));
+            case MEASUREMENT -> items.add(item(group.withMeasurement(""), series.measurement()));
+            case TAG_KEY -> series.tags().keySet().forEach(tag -> items.add(item(group, tag)));
             case TAG_VALUES ->
                     series.tags()
                             .forEach(
                                     (tag, value) -> {
                                         if (chosen.test(tag)) {
-                                            items.add(item(group, tag, value));
+                                            items.add(item(group, value));
                                         }
                                     });
         }
     }
 
-    private static byte[] item(GroupKey group, String name, String value) {
-        return Bytes.concat(
-                group.bytes(),
-                (name.length() + ":" + name + value).getBytes(StandardCharsets.UTF_8));
+    private static byte[] item(GroupKey group, String name) {
+        return Bytes.concat(group.bytes(), name.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,6 +42,15 @@ public final class AntiEntropy {
     private final AntiEntropyCounts counts;
     private Map<ShardId, ShardMemory> memories = new HashMap<>();
 
+    /** Owners that live, and did not answer when they were asked last. */
+    private final Set<NodeId> silent = new HashSet<>();
+
+    /** When shards were last compared whose latest look had too few answers. */
+    private final Map<ShardId, Instant> lastCompared = new HashMap<>();
+
+    private long lastClosed;
+    private Instant closedChanged = Instant.MIN;
+
     public AntiEntropy(
             ClusterWatch cluster,
             BackgroundJobs jobs,
@@ -60,10 +72,11 @@ public final class AntiEntropy {
         Instant now = clock.instant();
         AntiEntropySettings settings = cluster.settings(now);
         Map<ShardId, ShardFacts> facts = hear(now);
+        watchClosed(now);
         List<AntiEntropyPlan.Known> known = promise(facts, settings, now);
         Step step = new AntiEntropyPlan(settings, now, known, cluster.jobs()).next();
         if (step instanceof Step.Look look) {
-            look(look.shards().stream().map(facts::get).toList(), settings);
+            lookInBatches(look.shards().stream().map(facts::get).toList(), settings);
         } else if (step instanceof Step.Start start) {
             start(start, now);
         } else if (step instanceof Step.Stop stop) {
@@ -87,8 +100,10 @@ public final class AntiEntropy {
             facts.put(each.shard(), each);
             kept.put(each.shard(), memory);
             differing += memory.suspicion().isPresent() ? 1 : 0;
-            oldest = memory.checked().isBefore(oldest) ? memory.checked() : oldest;
+            Instant compared = lastCompared.getOrDefault(each.shard(), memory.checked());
+            oldest = compared.isBefore(oldest) ? compared : oldest;
         }
+        lastCompared.keySet().retainAll(kept.keySet());
         memories = kept;
         counts.saw(differing, oldest);
         return facts;
@@ -115,7 +130,18 @@ public final class AntiEntropy {
         return known;
     }
 
-    private void look(List<ShardFacts> shards, AntiEntropySettings settings) {
+    /** Ends where an owner does not answer: that takes long, and the others stay due. */
+    private void lookInBatches(List<ShardFacts> shards, AntiEntropySettings settings) {
+        for (int from = 0; from < shards.size(); from += AntiEntropyPlan.BATCH) {
+            int to = Math.min(shards.size(), from + AntiEntropyPlan.BATCH);
+            if (!look(shards.subList(from, to), settings)) {
+                return;
+            }
+        }
+    }
+
+    /** Whether all living owners have answered. */
+    private boolean look(List<ShardFacts> shards, AntiEntropySettings settings) {
         SortedMap<NodeId, List<ShardId>> asked = new TreeMap<>();
         for (ShardFacts each : shards) {
             each.living()
@@ -130,18 +156,36 @@ public final class AntiEntropy {
         Instant now = clock.instant();
         for (ShardFacts each : shards) {
             Look look = Look.of(now, at, roots.getOrDefault(each.shard(), Map.of()));
-            remember(each, look, settings);
+            if (look.roots().size() < 2 && each.living().stream().anyMatch(silent::contains)) {
+                ShardMemory before = memories.get(each.shard());
+                lastCompared.putIfAbsent(each.shard(), before.checked());
+                memories.put(each.shard(), before.unanswered(now));
+            } else {
+                lastCompared.remove(each.shard());
+                remember(each, look, settings);
+            }
         }
+        return Collections.disjoint(asked.keySet(), silent);
+    }
+
+    private void watchClosed(Instant now) {
+        long closed = cluster.closed();
+        if (lastClosed != 0 && closed != lastClosed || closedChanged.isAfter(now)) {
+            closedChanged = now;
+        }
+        lastClosed = closed;
     }
 
     /**
      * R, unless it stands still: then hints wait that hold it, or a node is away, and what is
-     * written after it has to be compared as well (rules.md R8).
+     * written after it has to be compared as well (rules.md R8). One that moves may be far from the
+     * wall clock: stamps are, for a while after an outage.
      */
     private long recentlyClosed(AntiEntropySettings settings) {
         long at = cluster.closed();
+        Instant since = clock.instant().minus(settings.checkInterval());
         Instant reached = Instant.ofEpochMilli(Stamp.millisOf(at));
-        return reached.plus(settings.checkInterval()).isAfter(clock.instant()) ? at : 0;
+        return reached.isAfter(since) || closedChanged.isAfter(since) ? at : 0;
     }
 
     private void ask(
@@ -151,6 +195,7 @@ public final class AntiEntropy {
             Map<ShardId, Map<NodeId, OwnerRoot>> roots) {
         try {
             OwnerRoots answer = cluster.roots(owner, shards, at);
+            silent.remove(owner);
             counts.called(answer.messageBytes());
             answer.byShard()
                     .forEach(
@@ -158,7 +203,12 @@ public final class AntiEntropy {
                                     roots.computeIfAbsent(shard, s -> new HashMap<>())
                                             .put(owner, root));
         } catch (OwnerUnavailableException e) {
-            log.debug("node {} does not answer for its roots", owner, e);
+            if (silent.add(owner)) {
+                log.warn(
+                        "node {} sends heartbeats but no roots, so its copies are not compared: {}",
+                        owner,
+                        e.getMessage());
+            }
         }
     }
 

@@ -31,6 +31,9 @@ final class AntiEntropyPlan {
     /** Shards of one call and of one job. */
     static final int BATCH = 64;
 
+    /** A plan costs by all shards: among many, a step looks at so large a share of them. */
+    private static final int STEPS_MAX = 32;
+
     /** A shard that changes all the time is certified anew every so many check intervals. */
     private static final int CERTIFICATE_INTERVALS_MAX = 10;
 
@@ -74,12 +77,14 @@ final class AntiEntropyPlan {
             return new Step.Stop("the window for background repair is over");
         }
         boolean mayStart = settings.mayRun() && jobs < settings.jobsMax();
-        List<Known> urgent = mayStart ? batch(this::urgent, this::urgency) : List.of();
+        List<Known> urgent = mayStart ? first(BATCH, this::urgent, this::urgency) : List.of();
         if (!urgent.isEmpty()) {
             return new Step.Start(ids(urgent), reason(urgent), false);
         }
-        List<Known> bare = mayStart ? batch(this::wantsCertificate, known -> 0) : List.of();
-        List<Known> looks = batch(this::lookDue, known -> known.memory().suspicion().isEmpty());
+        List<Known> bare = mayStart ? first(BATCH, this::wantsCertificate, known -> 0) : List.of();
+        int looksMax = BATCH * Math.max(1, free.size() / (BATCH * STEPS_MAX));
+        List<Known> looks =
+                first(looksMax, this::lookDue, known -> known.memory().suspicion().isEmpty());
         if (!looks.isEmpty() && bare.size() < BATCH) {
             return new Step.Look(ids(looks));
         }
@@ -144,15 +149,15 @@ final class AntiEntropyPlan {
                                 now.minus(interval.multipliedBy(CERTIFICATE_INTERVALS_MAX)));
     }
 
-    private <R extends Comparable<R>> List<Known> batch(
-            Predicate<Known> wanted, Function<Known, R> rank) {
+    private <R extends Comparable<R>> List<Known> first(
+            int count, Predicate<Known> wanted, Function<Known, R> rank) {
         return free.stream()
                 .filter(wanted)
                 .sorted(
                         Comparator.comparing(rank)
                                 .thenComparing(Known::lastEqual)
                                 .thenComparing(Known::shard))
-                .limit(BATCH)
+                .limit(count)
                 .toList();
     }
 

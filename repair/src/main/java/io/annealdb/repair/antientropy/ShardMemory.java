@@ -12,7 +12,7 @@ import java.util.Set;
  * What a leader remembers of a shard since it leads. A new leader begins with {@link #fresh}, and
  * has it all again after one check interval. Immutable.
  *
- * @param checked when its owners were last compared; at first, when this leader took office
+ * @param checked when its owners were last asked; at first, when this leader took office
  * @param equalRoot what all owners had then, if all of them answered alike
  * @param equalSince since when they have had that
  * @param suspicion the look that later ones are held against, while owners differ
@@ -96,17 +96,40 @@ record ShardMemory(
         return new ShardMemory(
                 checked,
                 equalRoot,
-                equalSince,
+                notAfter(equalSince, now),
                 suspicion,
                 strikes,
                 standing,
-                trouble ? Optional.of(troubledSince.orElse(now)) : Optional.empty(),
+                trouble ? Optional.of(notAfter(troubledSince.orElse(now), now)) : Optional.empty(),
                 returned || helped && !trouble ? Attempts.NONE : repair,
                 returned || facts.certifiedSince(certifying.last) ? Attempts.NONE : certifying,
                 facts.ownerEpoch(),
                 facts.living(),
                 bytes,
                 promiseStands ? equalBy : Optional.empty());
+    }
+
+    /** The clock may have been set back. */
+    private static Instant notAfter(Instant time, Instant now) {
+        return time.isAfter(now) ? now : time;
+    }
+
+    /** Too few owners have answered a look for a comparison: what was suspected still is. */
+    ShardMemory unanswered(Instant now) {
+        return new ShardMemory(
+                now,
+                Optional.empty(),
+                equalSince,
+                suspicion,
+                strikes,
+                standing,
+                troubledSince,
+                repair,
+                certifying,
+                ownerEpoch,
+                living,
+                bytes,
+                equalBy);
     }
 
     /** What a look at the owners has shown. */
@@ -129,7 +152,7 @@ record ShardMemory(
                     OptionalLong.of(look.bytes()),
                     troubledSince.isEmpty() ? Optional.empty() : equalBy);
         }
-        Look first = suspicion.orElse(look);
+        Look first = suspicion.filter(earlier -> !earlier.at().isAfter(look.at())).orElse(look);
         boolean later = !look.at().isBefore(first.at().plus(settings.standing()));
         boolean same = look.differsAs(first);
         int struck = !later || same ? strikes : strikes + 1;

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  * gathering of roots, or a hop. For one thread; a node that becomes leader again begins a new run.
  */
 public final class JobRun {
+    /** Shards that a job's failure names: it has to fit into an entry of meta's log. */
+    private static final int NAMED_MAX = 10;
+
     /** So many shards are asked about with one call an owner. */
     private static final int GATHER_SHARDS_MAX = 64;
 
@@ -122,11 +125,15 @@ public final class JobRun {
     }
 
     private void finish(RepairJob job) throws JournalUnavailableException {
+        List<ShardRepair> failed = job.shards().stream().filter(ShardRepair::failed).toList();
         String failure =
-                job.shards().stream()
-                        .filter(ShardRepair::failed)
+                failed.stream()
+                        .limit(NAMED_MAX)
                         .map(shard -> "shard " + shard.shard() + ": " + shard.note())
                         .collect(Collectors.joining("; "));
+        if (failed.size() > NAMED_MAX) {
+            failure += "; and %d more".formatted(failed.size() - NAMED_MAX);
+        }
         tools.journal()
                 .changeState(
                         tools.jobId(),

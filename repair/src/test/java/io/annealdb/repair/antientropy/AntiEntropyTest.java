@@ -39,6 +39,7 @@ class AntiEntropyTest {
         private final Map<ShardId, Map<NodeId, Set<Long>>> copies = new HashMap<>();
         private final Map<ShardId, ShardCertificate> certificates = new HashMap<>();
         private final Set<NodeId> dead = new HashSet<>();
+        private final Set<NodeId> silent = new HashSet<>();
         private final Set<ShardId> debts = new HashSet<>();
         private final Set<ShardId> lost = new HashSet<>();
         private final Set<ShardId> suspected = new HashSet<>();
@@ -55,6 +56,9 @@ class AntiEntropyTest {
 
         /** How far R is. */
         private Duration lag = Duration.ofSeconds(3);
+
+        /** Where R stands still; null while it moves. */
+        private Instant closedAt;
 
         private int jobs;
         private long ownerEpoch = 1;
@@ -141,13 +145,17 @@ class AntiEntropyTest {
 
         @Override
         public long closed() {
-            return written ? Stamp.hlcOf(now.minus(lag).toEpochMilli(), 0) : 0;
+            Instant reached = closedAt == null ? now.minus(lag) : closedAt;
+            return written ? Stamp.hlcOf(reached.toEpochMilli(), 0) : 0;
         }
 
         @Override
         public OwnerRoots roots(NodeId owner, List<ShardId> shards, long at)
                 throws OwnerUnavailableException {
             calls++;
+            if (silent.contains(owner)) {
+                throw new OwnerUnavailableException(owner, "no answer", null);
+            }
             mostShardsInACall = Math.max(mostShardsInACall, shards.size());
             Map<ShardId, OwnerRoot> roots = new HashMap<>();
             for (ShardId shard : shards) {
@@ -231,9 +239,53 @@ class AntiEntropyTest {
     void whereRStandsStillAllThatWasWrittenIsCompared() throws Exception {
         cluster.shard(1);
         cluster.written = true;
-        cluster.lag = INTERVAL;
+        cluster.closedAt = cluster.now;
         pass(INTERVAL.multipliedBy(4));
         assertThat(cluster.started).containsExactly("owners differ: 1");
+    }
+
+    @Test
+    void stampsThatCatchUpAfterAnOutageAreNoDifference() throws Exception {
+        cluster.shard(1);
+        cluster.written = true;
+        cluster.lag = Duration.ofHours(8);
+
+        pass(INTERVAL.multipliedBy(9));
+
+        assertThat(cluster.started).isEmpty();
+    }
+
+    @Test
+    void aClockThatIsSetBackDelaysNoRepair() throws Exception {
+        cluster.write(cluster.shard(7), 99, 1, 2);
+        pass(59);
+        cluster.lost.add(cluster.shard(8));
+        pass(2);
+
+        cluster.now = cluster.now.minusSeconds(86_400);
+        pass(30);
+        cluster.jobsEnd();
+        pass(30);
+
+        assertThat(String.join("; ", cluster.started))
+                .contains("owners differ: 7", "missing or damaged: 8");
+    }
+
+    @Test
+    void aLookThatOneOwnerAloneAnswersComparesNothing() throws Exception {
+        cluster.write(cluster.shard(7), 99, 1);
+        pass(61);
+        Instant compared = cluster.now;
+
+        cluster.silent.addAll(OWNERS.subList(1, 3));
+        pass(300);
+
+        assertThat(counts.checkedShards()).isEqualTo(1);
+        assertThat(counts.differing()).isEqualTo(1);
+        assertThat(counts.oldestCheck()).isBefore(compared);
+        cluster.silent.clear();
+        pass(11);
+        assertThat(cluster.started).containsExactly("owners differ: 7");
     }
 
     @Test
@@ -246,6 +298,20 @@ class AntiEntropyTest {
         assertThat(cluster.mostShardsInACall).isEqualTo(64);
         assertThat(counts.checkedShards()).isEqualTo(1_000);
         assertThat(counts.bytes()).isEqualTo(3 * 1_000 * 50);
+    }
+
+    @Test
+    void manyShardsTakeMoreCallsButNoMoreSteps() throws Exception {
+        LongStream.rangeClosed(1, 8_192).forEach(cluster::shard);
+        work.step();
+        cluster.now = cluster.now.plus(INTERVAL);
+
+        for (int step = 0; step < 32; step++) {
+            work.step();
+        }
+
+        assertThat(counts.checkedShards()).isEqualTo(8_192);
+        assertThat(cluster.mostShardsInACall).isEqualTo(64);
     }
 
     @Test

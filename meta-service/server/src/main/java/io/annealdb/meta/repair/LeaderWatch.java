@@ -87,8 +87,8 @@ public final class LeaderWatch implements ClusterWatch {
                 live,
                 now.certificate(shard)
                         .filter(known -> known.ownerEpoch() == place.shard().ownerEpoch()),
-                trouble.debts().stream().anyMatch(debt -> debt.concerns(shard, live)),
-                trouble.lost().stream().anyMatch(lost -> lost.concerns(shard, live)),
+                live.stream().anyMatch(owner -> trouble.debts().contains(new Copy(shard, owner))),
+                live.stream().anyMatch(owner -> trouble.lost().contains(new Copy(shard, owner))),
                 live.stream().anyMatch(trouble.awaited()::contains),
                 trouble.suspected().contains(shard),
                 busy.contains(shard));
@@ -115,11 +115,7 @@ public final class LeaderWatch implements ClusterWatch {
     }
 
     /** A shard on an owner. */
-    private record Copy(ShardId shard, NodeId owner) {
-        boolean concerns(ShardId some, Set<NodeId> living) {
-            return shard.equals(some) && living.contains(owner);
-        }
-    }
+    private record Copy(ShardId shard, NodeId owner) {}
 
     /**
      * What the nodes have told of.

@@ -5,6 +5,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import java.util.Comparator;
 
 /**
  * Known to be missing, perhaps: an owner's copy may lack points or deletes of that time, and no
@@ -48,7 +49,17 @@ public record Debt(
     }
 
     /** Debts of one kind are kept as one, over the time of all. */
-    record Key(ShardId shard, NodeId owner, Why why) {}
+    record Key(ShardId shard, NodeId owner, Why why) {
+        static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::shard)
+                        .thenComparing(Key::owner, Comparator.nullsFirst(Comparator.naturalOrder()))
+                        .thenComparing(Key::why, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+        /** A bound below those of a shard. */
+        static Key before(long shard) {
+            return new Key(new ShardId(shard), null, null);
+        }
+    }
 
     public Debt {
         if (minTime > maxTime) {

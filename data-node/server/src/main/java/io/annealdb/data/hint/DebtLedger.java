@@ -13,11 +13,11 @@ import io.annealdb.storage.log.RecordFile.SyncObserver;
 import io.annealdb.storage.log.RecordScan;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ public final class DebtLedger implements Closeable {
      * Changed under the lock, but for {@link #noteSoon}; read without it, since it waits for the
      * disk.
      */
-    private final Map<Debt.Key, Debt> debts = new ConcurrentHashMap<>();
+    private final NavigableMap<Debt.Key, Debt> debts = new ConcurrentSkipListMap<>(Debt.Key.ORDER);
 
     private RecordFile file;
     private int records;
@@ -112,14 +112,22 @@ public final class DebtLedger implements Closeable {
             ByteReader in = new ByteReader(payload, 0, payload.length);
             long shard = in.readUnsigned();
             long before = in.readUnsigned();
-            debts.values().removeIf(paid(shard, before));
+            strikeOut(shard, before);
         } else {
             throw new MalformedException("record of unknown kind " + kind);
         }
     }
 
-    private static Predicate<Debt> paid(long shard, long beforeMillis) {
-        return debt -> debt.shard().value() == shard && debt.atMillis() < beforeMillis;
+    /** How many debts of a shard were noted before a time. */
+    private int strikeOut(long shard, long beforeMillis) {
+        int count = 0;
+        for (Debt debt :
+                debts.subMap(Debt.Key.before(shard), Debt.Key.before(shard + 1)).values()) {
+            if (debt.atMillis() < beforeMillis && debts.remove(debt.key(), debt)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /** Notes a debt; on disk when this returns. If it throws, the debt is kept in memory. */
@@ -152,30 +160,32 @@ public final class DebtLedger implements Closeable {
     }
 
     /**
-     * All owners of a shard were found equal: what was noted before is paid.
+     * All owners of some shards were found equal: what was noted before is paid. With one fsync.
      *
      * @return how many debts that were
      */
-    public int pay(ShardId shard, long beforeMillis) throws IOException {
-        RecordFile to;
-        long end;
-        int before;
+    public int pay(Collection<ShardId> shards, long beforeMillis) throws IOException {
+        RecordFile to = null;
+        long end = 0;
+        int paid = 0;
         synchronized (this) {
-            before = debts.size();
-            debts.values().removeIf(paid(shard.value(), beforeMillis));
-            if (debts.size() == before) {
-                return 0;
+            for (ShardId shard : shards) {
+                int count = strikeOut(shard.value(), beforeMillis);
+                if (count > 0) {
+                    ByteWriter out = new ByteWriter(20);
+                    out.writeUnsigned(shard.value());
+                    out.writeUnsigned(beforeMillis);
+                    to = to == null ? writable() : to;
+                    end = to.append(RecordFile.record(PAID, out.toBytes()));
+                    records++;
+                    paid += count;
+                }
             }
-            ByteWriter out = new ByteWriter(20);
-            out.writeUnsigned(shard.value());
-            out.writeUnsigned(beforeMillis);
-            to = writable();
-            end = to.append(RecordFile.record(PAID, out.toBytes()));
-            records++;
-            before -= debts.size();
         }
-        to.force(end);
-        return before;
+        if (to != null) {
+            to.force(end);
+        }
+        return paid;
     }
 
     /** Forgets the debts of shards that are gone for good. */
@@ -203,7 +213,7 @@ public final class DebtLedger implements Closeable {
         String beside = FILE + ".new";
         RecordFile next = RecordFile.create(directory, beside, FORMAT, 0, SyncObserver.PLAIN);
         try {
-            for (Debt debt : kept().toList()) {
+            for (Debt debt : debts.values()) {
                 next.append(RecordFile.record(NOTED, debt.encode()));
             }
             next.force(next.size());
@@ -255,15 +265,7 @@ public final class DebtLedger implements Closeable {
 
     /** By shard, owner, reason. */
     public List<Debt> debts() {
-        return kept().filter(debt -> !resting.test(debt.shard())).toList();
-    }
-
-    private Stream<Debt> kept() {
-        return debts.values().stream()
-                .sorted(
-                        Comparator.comparing(Debt::shard)
-                                .thenComparing(Debt::owner)
-                                .thenComparing(Debt::why));
+        return debts.values().stream().filter(debt -> !resting.test(debt.shard())).toList();
     }
 
     /** The copies that have a debt which can be paid. */

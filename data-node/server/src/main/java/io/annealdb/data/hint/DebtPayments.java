@@ -33,12 +33,13 @@ public final class DebtPayments {
         }
         try {
             for (RepairJob job : image.repairs()) {
-                for (ShardRepair shard : job.shards()) {
-                    if (shard.certified() && owed.contains(shard.shard())) {
-                        debts.pay(
-                                shard.shard(), job.started().map(Instant::toEpochMilli).orElse(0L));
-                    }
-                }
+                debts.pay(
+                        job.shards().stream()
+                                .filter(ShardRepair::certified)
+                                .map(ShardRepair::shard)
+                                .filter(owed::contains)
+                                .toList(),
+                        job.started().map(Instant::toEpochMilli).orElse(0L));
             }
             debts.forget(shard -> image.hasDropped(shard) && !image.isSetAside(shard));
         } catch (IOException e) {

@@ -207,12 +207,13 @@ public final class RepairCalls implements Closeable {
     }
 
     public void ringEnded(RingEnded ended) {
-        for (ShardId shard : ended.shards().keySet()) {
-            try {
+        try {
+            for (ShardId shard : ended.shards().keySet()) {
                 ringEnded(shard, ended);
-            } catch (IOException e) {
-                throw new RefusedException("the end of the ring cannot be noted: " + e);
             }
+            payDebts(ended);
+        } catch (IOException e) {
+            throw new RefusedException("the end of the ring cannot be noted: " + e);
         }
     }
 
@@ -230,9 +231,12 @@ public final class RepairCalls implements Closeable {
         if (ended.whole() && shard.isPresent() && heal(shard.get(), ended.shards().get(id))) {
             LOG.info("Shard {} is whole again after repair {}.", id, ended.repairId());
         }
+    }
+
+    private void payDebts(RingEnded ended) throws IOException {
         if (ended.debtsPaidBefore().isPresent()) {
             Instant before = ended.debtsPaidBefore().get();
-            int paid = debts.pay(id, before.toEpochMilli());
+            int paid = debts.pay(ended.shards().keySet(), before.toEpochMilli());
             if (paid > 0) {
                 LOG.info("Repair {} has paid {} debts.", ended.repairId(), paid);
             }

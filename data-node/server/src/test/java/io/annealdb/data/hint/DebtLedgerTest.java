@@ -8,6 +8,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.disk.SimulatedDirectory.Crashed;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,8 @@ class DebtLedgerTest {
         DebtLedger ledger = DebtLedger.open(disk);
         ledger.note(debt(7, 10, 20, 100));
         ledger.note(debt(8, 10, 20, 100));
-        assertThat(ledger.pay(new ShardId(7), 100)).isZero();
-        assertThat(ledger.pay(new ShardId(7), 101)).isEqualTo(1);
+        assertThat(ledger.pay(List.of(new ShardId(7)), 100)).isZero();
+        assertThat(ledger.pay(List.of(new ShardId(7)), 101)).isEqualTo(1);
         disk.crash();
         assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(8, 10, 20, 100));
     }

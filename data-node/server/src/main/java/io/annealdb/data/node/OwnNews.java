@@ -18,7 +18,6 @@ import io.annealdb.storage.ShardHealth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnNews {
     private static final Logger LOG = LoggerFactory.getLogger(OwnNews.class);
+
+    /** A root takes eight bytes, and the step to its shard's number less than five. */
+    private static final int ROOTS_MAX = 5_000;
 
     /** A load that moved less is not worth a message to every node. */
     private static final double WORTH_TELLING = 0.1;
@@ -130,30 +132,46 @@ final class OwnNews {
 
     private Map<ShardId, Long> sumUp(Consumer<Rumour> tell) {
         Map<ShardId, Long> roots = new HashMap<>();
-        NodeRootsProto.Builder out = NodeRootsProto.newBuilder();
-        long before = 0;
         List<Shard> shards =
                 engine.shards().stream()
                         .filter(shard -> shard.health() == ShardHealth.WHOLE && rests(shard))
-                        .sorted(Comparator.comparing(shard -> shard.spec().id()))
                         .toList();
+        Map<ShardId, Stamp> written = new HashMap<>();
         for (Shard shard : shards) {
             try {
-                ShardId id = shard.spec().id();
-                long root = shard.root().folded();
-                roots.put(id, root);
-                out.addShardIds(id.value() - before).addRoots(root);
-                before = id.value();
+                roots.put(shard.spec().id(), shard.root().folded());
+                written.put(shard.spec().id(), shard.highestStamp());
             } catch (IOException | UncheckedIOException | DamagedException e) {
-                LOG.debug("the root of shard {} is not told", shard.spec().id(), e);
+                LOG.debug("the root of shard {} is not gossiped", shard.spec().id(), e);
             }
         }
-        byte[] body = out.build().toByteArray();
-        if (!Arrays.equals(body, rootsTold) && body.length <= Rumour.BODY_BYTES_MAX) {
+        byte[] body = encodeRoots(roots, written);
+        if (!Arrays.equals(body, rootsTold)) {
             rootsTold = body;
             tell.accept(say(Kind.ROOTS, body));
         }
         return roots;
+    }
+
+    /** Of as many shards as surely fit: those that were written last. */
+    static byte[] encodeRoots(Map<ShardId, Long> roots, Map<ShardId, Stamp> written) {
+        List<ShardId> chosen =
+                written.entrySet().stream()
+                        .sorted(
+                                Map.Entry.<ShardId, Stamp>comparingByValue()
+                                        .thenComparing(Map.Entry.comparingByKey())
+                                        .reversed())
+                        .limit(ROOTS_MAX)
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList();
+        NodeRootsProto.Builder out = NodeRootsProto.newBuilder();
+        long before = 0;
+        for (ShardId id : chosen) {
+            out.addShardIds(id.value() - before).addRoots(roots.get(id));
+            before = id.value();
+        }
+        return out.build().toByteArray();
     }
 
     private boolean rests(Shard shard) {
@@ -169,7 +187,7 @@ final class OwnNews {
         return heard;
     }
 
-    private static Map<ShardId, Long> decodeRoots(byte[] body) {
+    static Map<ShardId, Long> decodeRoots(byte[] body) {
         Map<ShardId, Long> roots = new HashMap<>();
         try {
             NodeRootsProto told = NodeRootsProto.parseFrom(body);

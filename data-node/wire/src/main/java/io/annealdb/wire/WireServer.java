@@ -18,6 +18,12 @@ public final class WireServer implements Closeable {
      */
     public static final int MESSAGE_BYTES_MAX = 64 << 20;
 
+    /**
+     * A silent caller is pinged after so long, and has as long to answer. The streams of one that
+     * has lost its power would else keep their threads and files for two hours.
+     */
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(5);
+
     /** A connection without calls is closed then; whoever calls again opens another. */
     private static final Duration IDLE_MAX = Duration.ofMinutes(30);
 
@@ -44,6 +50,8 @@ public final class WireServer implements Closeable {
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(address, security.server())
                         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                        .keepAliveTime(SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                        .keepAliveTimeout(SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS)
                         .permitKeepAliveTime(10, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
                         .maxConnectionIdle(IDLE_MAX.toMillis(), TimeUnit.MILLISECONDS)

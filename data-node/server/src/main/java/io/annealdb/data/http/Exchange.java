@@ -9,6 +9,7 @@ import io.annealdb.data.http.answer.JsonAnswer;
 import io.annealdb.data.http.answer.MsgpackAnswer;
 import io.annealdb.data.query.RunningQuery;
 import io.annealdb.query.Spill;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,7 @@ import java.util.function.Function;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpHeaderValue;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -131,7 +133,7 @@ final class Exchange {
 
     /** A client that still sends would not see a reply to which the connection is closed. */
     private void passOverBody() throws IOException {
-        if (!header("Expect").isEmpty()) {
+        if (body == null && !header("Expect").isEmpty()) {
             closeAfterReply();
             return;
         }
@@ -160,18 +162,43 @@ final class Exchange {
         if (!query.isEnded()) {
             return;
         }
+        resetOnClose(true);
+        endPoint().close();
+    }
+
+    private EndPoint endPoint() {
         EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
         while (end instanceof EndPoint.Wrapper encrypted) {
             end = encrypted.unwrap();
         }
+        return end;
+    }
+
+    private void resetOnClose(boolean reset) {
         try {
-            if (end.getTransport() instanceof NetworkChannel socket) {
-                socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+            if (endPoint().getTransport() instanceof NetworkChannel socket) {
+                socket.setOption(StandardSocketOptions.SO_LINGER, reset ? 0 : -1);
             }
         } catch (IOException e) {
             // It is closed already.
         }
-        end.close();
+    }
+
+    /** Without chunks only a reset says that a body is cut off, also if the process is killed. */
+    private OutputStream resetUnlessWhole(OutputStream out) {
+        resetOnClose(true);
+        return new FilterOutputStream(out) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+            }
+
+            @Override
+            public void close() throws IOException {
+                resetOnClose(false);
+                out.close();
+            }
+        };
     }
 
     void closeAfterReply() {
@@ -245,6 +272,10 @@ final class Exchange {
             response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, HttpHeaderValue.CHUNKED);
         }
         OutputStream out = Content.Sink.asOutputStream(response);
+        if (length < 0
+                && request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0) {
+            out = resetUnlessWhole(out);
+        }
         return packed ? GzipBody.to(out, length) : out;
     }
 

@@ -521,6 +521,48 @@ class QueryEndpointTest {
         }
     }
 
+    @Test
+    void anAnswerWithoutChunksEndsCleanlyOnlyIfItIsWhole() throws IOException {
+        byte[] request =
+                ("GET /query?" + ServedApi.form("q", SELECT) + " HTTP/1.0\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII);
+        api.answers(SELECT, 200_000);
+        try (Socket socket = new Socket("127.0.0.1", api.port())) {
+            socket.getOutputStream().write(request);
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .doesNotContain("Content-Length")
+                    .endsWith("]}\n");
+        }
+        try (ServedApi impatient = new ServedApi(Duration.ofMillis(300));
+                Socket socket = new Socket("127.0.0.1", impatient.port())) {
+            impatient.answers(SELECT, 10_000_000);
+            socket.getOutputStream().write(request);
+            assertThat(socket.getInputStream().read()).isEqualTo('H');
+            await().until(() -> impatient.open == 0);
+            assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
+                    .isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
+    void aClientThatExpectsAContinueKeepsItsConnection() throws IOException {
+        String body = ServedApi.form("q", SELECT);
+        String request =
+                "POST /query HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n%s"
+                        + "Content-Type: application/x-www-form-urlencoded\r\n"
+                        + "Content-Length: %d\r\n\r\n%s";
+        String both =
+                request.formatted("", body.length(), body)
+                        + request.formatted("Connection: close\r\n", body.length(), body);
+        try (Socket socket = new Socket("127.0.0.1", api.port())) {
+            socket.getOutputStream().write(both.getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .containsSubsequence("200 OK", "200 OK");
+        }
+    }
+
     private static void untilClosedAsIdle(int port) {
         try (Socket silent = new Socket("127.0.0.1", port)) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);

@@ -16,6 +16,7 @@ import io.annealdb.proto.WriteRequest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,9 @@ final class ShortWrites implements Closeable {
      * room in a socket.
      */
     private static final int BYTES_MAX = 32 << 10;
+
+    /** Each waits for the peer's fsync: writes that would need more calls go at once, over gRPC. */
+    private static final int CALLS_IN_TURN_MAX = 4;
 
     /** As many shards at once. */
     private static final int THREADS_MAX = 16;
@@ -122,17 +126,26 @@ final class ShortWrites implements Closeable {
     }
 
     private void sendAll(List<Waiting> writes) {
+        List<List<Waiting>> parts = parts(writes);
+        int inTurn = Math.min(parts.size(), CALLS_IN_TURN_MAX);
+        parts.subList(inTurn, parts.size()).forEach(part -> part.forEach(Waiting::sendOverGrpc));
+        parts.subList(0, inTurn).forEach(this::send);
+    }
+
+    private static List<List<Waiting>> parts(List<Waiting> writes) {
+        List<List<Waiting>> parts = new ArrayList<>(1);
         int begin = 0;
         int bytes = 0;
         for (int next = 0; next < writes.size(); next++) {
             bytes += writes.get(next).bytes();
             if (bytes > BYTES_MAX) {
-                send(writes.subList(begin, next));
+                parts.add(writes.subList(begin, next));
                 begin = next;
                 bytes = writes.get(next).bytes();
             }
         }
-        send(writes.subList(begin, writes.size()));
+        parts.add(writes.subList(begin, writes.size()));
+        return parts;
     }
 
     private void send(List<Waiting> writes) {

@@ -32,6 +32,7 @@ final class ServedCaller {
     private final long idleLooksMax;
     private boolean takesSigns;
     private volatile boolean answering;
+    private volatile boolean asked; // since the last look
     private volatile boolean gotOn;
     private volatile boolean gone;
     private int looks; // in a row at which it was idle, or answering; for the thread that looks
@@ -65,6 +66,7 @@ final class ServedCaller {
     void serve() throws IOException {
         while (true) {
             Frame question = read(QUESTION_BYTES_MAX);
+            asked = true;
             gotOn = true;
             answering = true;
             identity.incoming(question.envelope());
@@ -87,7 +89,8 @@ final class ServedCaller {
     /** To be called now and then, by one thread at a time. */
     void look() {
         boolean now = answering;
-        looks = now == wasAnswering ? looks + 1 : 0;
+        looks = now == wasAnswering && (now || !asked) ? looks + 1 : 0;
+        asked = false;
         wasAnswering = now;
         if (!now && looks > idleLooksMax) {
             frames.close();

@@ -29,8 +29,8 @@ public final class ShortCalls implements Closeable {
     private static final int CONNECTIONS_MAX = 16;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
-    /** With room for the envelope: a node closes the connection at a longer frame. */
-    private static final int QUESTION_BYTES_MAX = ServedCaller.QUESTION_BYTES_MAX - (64 << 10);
+    /** Fits into a socket's buffers: a write has no deadline, and the node may be paused. */
+    static final int QUESTION_BYTES_MAX = 64 << 10;
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 

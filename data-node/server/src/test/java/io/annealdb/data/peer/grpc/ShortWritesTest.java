@@ -114,6 +114,40 @@ class ShortWritesTest {
         }
     }
 
+    @Test
+    void whatWouldNeedManyCallsInTurnDoesNotWaitForThem() throws IOException {
+        CountDownLatch goOn = new CountDownLatch(1);
+        ReplicaStore store =
+                store(
+                        write -> {
+                            if (write.rows().size() == 2) {
+                                awaitUninterruptibly(goOn);
+                            }
+                            return ReplicaReply.Stored.ALL;
+                        });
+        try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
+            GrpcPeer peer = served.peer();
+            await().untilAsserted(
+                            () -> {
+                                peer.write(write(1)).join();
+                                assertThat(shortCalls).hasPositiveValue();
+                            });
+            long before = served.calls();
+            peer.write(write(2));
+            await().until(() -> served.calls() == before + 1);
+            shortCalls.set(0);
+            ShardWrite write = write(1_000);
+            List<CompletableFuture<ReplicaReply>> waiting =
+                    IntStream.range(0, 50).mapToObj(i -> peer.write(write)).toList();
+
+            goOn.countDown();
+
+            assertThat(waiting).allMatch(each -> each.join().equals(ReplicaReply.Stored.ALL));
+            assertThat(shortCalls).hasValueBetween(4, 17);
+            peer.close();
+        }
+    }
+
     /** One that is refused fails alone. */
     @Test
     void whatWaitsForAShardGoesTogether() throws IOException {

@@ -12,6 +12,7 @@ import io.grpc.Context;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +118,31 @@ class ShortCallsTest {
     }
 
     @Test
+    void aConnectionIsIdleOnlyWithoutCallsBetweenTheLooks() throws IOException {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(port.getInetAddress(), port.getLocalPort());
+                Socket accepted = port.accept()) {
+            Anybody identity = new Anybody();
+            ServedCaller caller =
+                    new ServedCaller(
+                            new Frames(accepted), identity, (question, goesOn) -> question, 2);
+            threads.execute(() -> assertThatThrownBy(caller::serve));
+            Frames frames = new Frames(client);
+            for (int call = 0; call < 10; call++) {
+                frames.write(identity.outgoing(), KEY);
+                assertThat(frames.read(100).orElseThrow().body()).isEqualTo(KEY);
+                caller.look();
+            }
+            assertThat(accepted.isClosed()).isFalse();
+
+            for (int look = 0; look < 3; look++) {
+                caller.look();
+            }
+            assertThat(accepted.isClosed()).isTrue();
+        }
+    }
+
+    @Test
     void severalAtOnceHaveAConnectionEach() throws IOException {
         try (ShortCalls.Sent one = sent("one");
                 ShortCalls.Sent two = sent("two")) {
@@ -127,7 +153,7 @@ class ShortCallsTest {
 
     @Test
     void longOnesAreWhole() throws IOException {
-        String question = "0123456789".repeat(50_000);
+        String question = "0123456789".repeat(6_000);
         assertThat(asked(question)).isEqualTo(question + "!");
         assertThat(asked("next")).isEqualTo("next!");
     }
@@ -135,7 +161,7 @@ class ShortCallsTest {
     @Test
     void oneThatIsTooLongIsLeftToGrpcAndCostsNoConnection() throws IOException {
         assertThat(asked("first")).isEqualTo("first!");
-        assertThat(calls.send(new byte[ServedCaller.QUESTION_BYTES_MAX])).isEmpty();
+        assertThat(calls.send(new byte[ShortCalls.QUESTION_BYTES_MAX + 1])).isEmpty();
         try (ShortCalls.Sent next = calls.send("next".getBytes(UTF_8)).orElseThrow()) {
             assertThat(next.answer()).asString(UTF_8).isEqualTo("next!");
         }

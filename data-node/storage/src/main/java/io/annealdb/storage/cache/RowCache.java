@@ -164,6 +164,20 @@ public final class RowCache {
         return maxTime;
     }
 
+    /** Whether each row has the shape of the last one that the cache holds of its series. */
+    public boolean repeatsShapes(Rows batch, CachedSeries[] seriesOf) {
+        int[] numbers = new int[batch.shapeCount()];
+        Arrays.setAll(numbers, shape -> layouts.of(batch.shapeAt(shape)).shapeNumber());
+        for (int row = 0; row < batch.size(); row++) {
+            long last = seriesOf[batch.seriesIndex(row)].tail;
+            if (last == CachedSeries.NO_ROW
+                    || shapeNumber(last) != numbers[batch.shapeIndex(row)]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Adds a batch. */
     public void append(Rows batch, CachedSeries[] seriesOf) {
         if (batch.isEmpty()) {

@@ -49,7 +49,10 @@ final class LogReplay implements RecordScan.Visitor {
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e.getCause());
         }
-        types.addAll(rows, new BatchMeasurements(rows));
-        cache.append(rows, records.series().toArray(new CachedSeries[0]));
+        CachedSeries[] seriesOf = records.series().toArray(new CachedSeries[0]);
+        if (types.anyDropped() || !cache.repeatsShapes(rows, seriesOf)) {
+            types.addAll(rows, new BatchMeasurements(rows));
+        }
+        cache.append(rows, seriesOf);
     }
 }

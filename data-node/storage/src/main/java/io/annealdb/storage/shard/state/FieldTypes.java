@@ -92,6 +92,11 @@ public final class FieldTypes {
         return Optional.empty();
     }
 
+    /** Whether rows may have come whose types do not count, since they were dropped. */
+    public boolean anyDropped() {
+        return !dropped.isEmpty();
+    }
+
     /** Whether the measurement has any field. */
     public boolean has(String measurement) {
         return measurements.containsKey(measurement);

@@ -247,9 +247,17 @@ public final class ClusterImage {
     }
 
     public Optional<DatabaseInfo> database(long id) {
-        for (DatabaseInfo database : databases) {
+        int low = 0;
+        int high = databases.size() - 1;
+        while (low <= high) {
+            int middle = low + high >>> 1;
+            DatabaseInfo database = databases.get(middle);
             if (database.id() == id) {
                 return Optional.of(database);
+            } else if (database.id() < id) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
             }
         }
         return Optional.empty();
@@ -276,7 +284,7 @@ public final class ClusterImage {
      * have been given out in what a recovery gave up is none of these.
      */
     public boolean hasDropped(ShardId id) {
-        return id.value() < next.shard() && shard(id).isEmpty() && !history.gaveUp(id);
+        return id.value() < next.shard() && index.find(id).isEmpty() && !history.gaveUp(id);
     }
 
     /** Every shard, by database, policy, time and number. */

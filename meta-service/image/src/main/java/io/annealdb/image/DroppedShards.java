@@ -12,13 +12,26 @@ final class DroppedShards {
     static final DroppedShards NONE = new DroppedShards(List.of());
 
     private final List<DroppedInfo> all;
-    private final Map<ShardId, ShardPlace> places = new HashMap<>();
+
+    /** Made when asked for: one command may set aside thousands, one after the other. */
+    private volatile Map<ShardId, ShardPlace> places;
 
     private DroppedShards(List<DroppedInfo> all) {
         this.all = List.copyOf(all);
-        all.forEach(
-                dropped ->
-                        dropped.shards().forEach(place -> places.put(place.shard().id(), place)));
+    }
+
+    private Map<ShardId, ShardPlace> places() {
+        Map<ShardId, ShardPlace> byId = places;
+        if (byId == null) {
+            byId = new HashMap<>();
+            for (DroppedInfo dropped : all) {
+                for (ShardPlace place : dropped.shards()) {
+                    byId.put(place.shard().id(), place);
+                }
+            }
+            places = byId;
+        }
+        return byId;
     }
 
     static DroppedShards of(List<DroppedInfo> all) {
@@ -30,11 +43,11 @@ final class DroppedShards {
     }
 
     boolean contains(ShardId shard) {
-        return places.containsKey(shard);
+        return places().containsKey(shard);
     }
 
     Optional<ShardPlace> place(ShardId shard) {
-        return Optional.ofNullable(places.get(shard));
+        return Optional.ofNullable(places().get(shard));
     }
 
     /** A policy that was dropped, alone or with its database; the last one of that name. */

@@ -41,8 +41,8 @@ final class ImageChangeCodec {
         if (older.version() == newer.version()) {
             return out.build();
         }
-        FieldChanges.encode(
-                ImageCodec.encodeLight(older, false), ImageCodec.encodeLight(newer, false), out);
+        boolean drops = older.droppedShards() != newer.droppedShards();
+        FieldChanges.encode(fields(older, drops), fields(newer, drops), out);
         encodeGroups(older, newer, out);
         encodeHeld(older, newer, out);
         newer.certificatesByShard()
@@ -57,6 +57,14 @@ final class ImageChangeCodec {
                         });
         JobChanges.encode(older.repairs(), newer.repairs(), out);
         return out.build();
+    }
+
+    /**
+     * @param withDropped whether with what was dropped, which is long and seldom changes
+     */
+    private static ImageProto fields(ClusterImage image, boolean withDropped) {
+        ImageProto light = ImageCodec.encodeLight(image, false);
+        return withDropped ? ImageCodec.withDropped(light, image) : light;
     }
 
     private static void encodeGroups(
@@ -182,8 +190,13 @@ final class ImageChangeCodec {
         if (change.getImage().getVersion() == 0) {
             return older; // each change has a version of its own
         }
-        ImageProto light = FieldChanges.apply(ImageCodec.encodeLight(older, false), change);
-        ImageDraft draft = ImageCodec.draft(light);
+        boolean drops =
+                change.getListsList().stream()
+                        .anyMatch(list -> list.getField() == ImageProto.DROPPED_FIELD_NUMBER);
+        ImageDraft draft = ImageCodec.draft(FieldChanges.apply(fields(older, drops), change));
+        if (!drops) {
+            draft.dropped = older.droppedShards();
+        }
         Map<NodeId, Long> held = held(older);
         for (HeldProto changed : change.getHeldList()) {
             changed.getNodesList().forEach(node -> held.put(new NodeId(node), changed.getBelow()));

@@ -30,14 +30,14 @@ final class ImageCodec {
     private ImageCodec() {}
 
     static ImageProto encode(ClusterImage image) {
-        ImageProto.Builder out = encodeLight(image, true).toBuilder();
+        ImageProto.Builder out = withDropped(encodeLight(image, true), image).toBuilder();
         image.repairs().forEach(job -> out.addRepairs(RepairCodec.encode(job)));
         image.certificates().forEach(each -> out.addCertificates(CertificateCodec.encode(each)));
         return out.build();
     }
 
     /**
-     * The image without its certificates and repairs.
+     * The image without its certificates, repairs and what was dropped.
      *
      * @param whole else also without shard groups, and without what data nodes have held: {@link
      *     ImageChangeCodec} has places of their own for these
@@ -73,7 +73,6 @@ final class ImageCodec {
                                                 .setRaftAddress(node.raftAddress())));
         image.removedNodes().forEach(node -> out.addRemovedNodes(encode(node)));
         image.databases().forEach(database -> out.addDatabases(encode(database, whole)));
-        image.dropped().forEach(each -> out.addDropped(DroppedCodec.encode(each)));
         image.acceptedLosses()
                 .forEach(
                         loss ->
@@ -85,6 +84,12 @@ final class ImageCodec {
                 .forEach(query -> out.addContinuousQueries(ContinuousQueryCodec.encode(query)));
         image.users().forEach(user -> out.addUsers(AccountCodec.encode(user)));
         image.subscriptions().forEach(each -> out.addSubscriptions(SubscriptionCodec.encode(each)));
+        return out.build();
+    }
+
+    static ImageProto withDropped(ImageProto light, ClusterImage image) {
+        ImageProto.Builder out = light.toBuilder();
+        image.dropped().forEach(each -> out.addDropped(DroppedCodec.encode(each)));
         return out.build();
     }
 

@@ -5,13 +5,17 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * <pre>
  *   away from a node   each of its copies: a zone that the shard does not use yet, then the fewest shards, then the lowest id
- *   balance            1  copies that are lacking are made
+ *   balance            1  copies that are missing are made
  *                      2  copies that share a zone are spread
  *                      3  the fullest node gives to the emptiest, while they are two shards apart
  * </pre>
@@ -88,7 +92,7 @@ public final class Relocation {
         return List.copyOf(moves);
     }
 
-    /** Makes what is lacking, spreads over zones, and lets all carry alike. */
+    /** Makes what is missing, spreads over zones, and lets all carry alike. */
     public List<Move> balance() {
         for (Copies copies : shards) {
             if (copies.owners().size() < copies.wanted()) {
@@ -104,9 +108,17 @@ public final class Relocation {
                     .forEach(
                             owner ->
                                     held.computeIfAbsent(owner, id -> new ArrayList<>())
-                                            .add(0, copies));
+                                            .add(copies));
         }
-        while (evenOut(held)) {
+        held.values().forEach(Collections::reverse);
+        // What one node could not give to another, it cannot later either.
+        Map<List<NodeId>, Iterator<Copies>> untried = new HashMap<>();
+        BiFunction<NodeId, NodeId, Iterator<Copies>> offers =
+                (giver, taker) ->
+                        untried.computeIfAbsent(
+                                List.of(giver, taker),
+                                pair -> held.getOrDefault(giver, List.of()).iterator());
+        while (evenOut(offers)) {
             // one more
         }
         return List.copyOf(moves);
@@ -130,7 +142,7 @@ public final class Relocation {
         }
     }
 
-    private boolean evenOut(Map<NodeId, List<Copies>> held) {
+    private boolean evenOut(BiFunction<NodeId, NodeId, Iterator<Copies>> offers) {
         List<NodeId> byLoad =
                 takers.keySet().stream().sorted(Comparator.comparing(load::get)).toList();
         for (int full = byLoad.size() - 1; full > 0; full--) {
@@ -139,7 +151,8 @@ public final class Relocation {
                 if (load.get(giver) - load.get(taker) < 2) {
                     break;
                 }
-                for (Copies copies : held.getOrDefault(giver, List.of())) {
+                for (Iterator<Copies> offered = offers.apply(giver, taker); offered.hasNext(); ) {
+                    Copies copies = offered.next();
                     List<NodeId> left = without(copies.owners(), giver);
                     if (!planned.contains(copies.shard())
                             && !left.contains(taker)

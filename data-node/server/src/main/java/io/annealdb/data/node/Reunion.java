@@ -32,13 +32,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A node that came back while no meta node lives: takes from a live owner what it has missed, and
- * gives what that one lacks, shard by shard as {@link ReunionPlan} says. Certifies nothing. Ends
- * for good when meta answers: the background repair sees to the rest.
+ * gives what that one is missing, shard by shard as {@link ReunionPlan} says. Certifies nothing.
+ * Ends for good when meta answers: the background repair sees to the rest.
  *
  * <pre>
  *   last image ─▶ ReunionPlan ─▶ pull: hop of the partner's ─▶ push: hop of this node's ─▶ who was filled by a whole copy is whole
@@ -130,7 +131,9 @@ final class Reunion implements Closeable {
             boolean someWhole = isWhole(own.status(), shard) || isWhole(partner.status(), shard);
             partner.runHop(order(shard, with.partner(), self), () -> !mayRun());
             push(shard, with.partner());
-            tellWhoIsWhole(shard, partner, someWhole);
+            if (someWhole) {
+                markWhole(shard, partner);
+            }
             plan.succeeded(with);
             exchanges.mark();
             LOG.info(
@@ -185,12 +188,19 @@ final class Reunion implements Closeable {
         };
     }
 
-    private void tellWhoIsWhole(ShardId shard, Peer partner, boolean someWasWhole) {
+    /**
+     * @throws IOException if a copy is not whole and they differ: writes came between the two looks
+     */
+    private void markWhole(ShardId shard, Peer partner) throws IOException {
         Optional<ShardRootProto> mine = copy(own.status(), shard);
         Optional<ShardRootProto> theirs = copy(partner.status(), shard);
         boolean equal =
                 mine.map(ShardRootProto::getRoot).equals(theirs.map(ShardRootProto::getRoot));
-        if (!someWasWhole || !equal) {
+        if (!equal) {
+            if (Stream.concat(mine.stream(), theirs.stream())
+                    .anyMatch(copy -> copy.getHealth() != ShardHealthProto.WHOLE)) {
+                throw new IOException("the copy that was lost differs still");
+            }
             return;
         }
         if (mine.isPresent() && mine.get().getHealth() != ShardHealthProto.WHOLE) {

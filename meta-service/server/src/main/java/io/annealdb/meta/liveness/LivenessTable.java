@@ -38,11 +38,17 @@ public final class LivenessTable {
         this.startMillis = clock.millis();
     }
 
-    /** A late message of an earlier life of the node does not count, but what it promised does. */
+    /**
+     * A late message of an earlier life of the node does not count, but what it promised does. A
+     * life that began without a leader has a negative number, and counts once the other is silent.
+     */
     public synchronized void heard(HeartbeatRequest request) {
         closed.heard(new NodeId(request.getNodeId()), request.getClosed());
         Heard before = byNode.get(request.getNodeId());
-        if (before == null || request.getIncarnation() >= before.request().getIncarnation()) {
+        if (before == null
+                || request.getIncarnation() >= before.request().getIncarnation()
+                || request.getIncarnation() < 0
+                        && clock.millis() - before.atMillis() >= SUSPECT_AFTER.toMillis()) {
             byNode.put(request.getNodeId(), new Heard(clock.millis(), request));
         }
     }

@@ -57,6 +57,16 @@ class LivenessTableTest {
     }
 
     @Test
+    void aNodeThatWasRestartedWithoutALeaderIsAlive() {
+        table.heard(beat(ONE, 3).build());
+        for (int second = 0; second < 11; second++) {
+            millis += 1_000;
+            table.heard(beat(ONE, 4 | Integer.MIN_VALUE).build());
+        }
+        assertThat(table.stateOf(ONE)).isEqualTo(Liveness.ALIVE);
+    }
+
+    @Test
     void aNodeWhoseDiskIsUnresponsiveIsAliveButGivenNoWork() {
         table.heard(beat(ONE, 1).setDiskUnresponsive(true).build());
         assertThat(table.stateOf(ONE)).isEqualTo(Liveness.ALIVE);

@@ -43,9 +43,9 @@ final class ClusterMark {
         }
     }
 
-    /** Known from the folder before there is a leader; {@code ""} until the cluster has a name. */
-    synchronized String cluster() {
-        return mark.cluster();
+    /** Known from the folder before there is a leader; of no cluster until that has a name. */
+    synchronized LogOrigin origin(ClusterImage image) {
+        return LogOrigin.of(mark, image);
     }
 
     /** The others have removed this node: it does not start on this folder again. */

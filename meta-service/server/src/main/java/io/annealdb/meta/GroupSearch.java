@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  *
  * <pre>
  *   folder of a named cluster ──── its group; an end, if its members say that it was removed
- *   else: a peer has a cluster ─── its group: as a member again, or waiting to be added
+ *   else: a peer has a cluster ─── its group: as a member again if there can be a leader, or
+ *                                  waiting to be added
  *         nobody has one ───────── the group that the configured peers found
  * </pre>
  *
@@ -67,13 +68,36 @@ record GroupSearch(FolderMark mark, List<Member> members) {
                             + ". Name those of one.");
         }
         UUID group = UUID.fromString(groups.get(0));
-        return new GroupSearch(
-                FolderMark.joining(config, group),
+        List<Member> members =
                 peers.stream()
                         .map(GroupSearch::members)
-                        .filter(members -> named(members, config.name()))
+                        .filter(known -> named(known, config.name()))
                         .findFirst()
-                        .orElse(List.of()));
+                        .orElse(List.of());
+        if (!members.isEmpty()) {
+            requireMajority(config, peers, members);
+        }
+        return new GroupSearch(FolderMark.joining(config, group), members);
+    }
+
+    /**
+     * Raft counts no vote of an empty log for one that has entries. So members with new folders
+     * cannot help the others to a leader: they could only elect one of themselves.
+     */
+    private static void requireMajority(
+            MetaNodeConfig config, List<PeerReply> peers, List<Member> members) throws IOException {
+        if (peers.stream().allMatch(PeerReply::getLeaderless)
+                && peers.size() <= members.size() / 2) {
+            throw new IOException(
+                    "The meta node %s has an empty folder, and cluster %s has no leader: of its %d meta nodes only these answer with their folders: %s. Start the others first. If their folders are lost too, start all meta nodes on empty folders, and run: anneal meta recover"
+                            .formatted(
+                                    config.name(),
+                                    peers.get(0).getClusterId(),
+                                    members.size(),
+                                    peers.stream()
+                                            .map(PeerReply::getName)
+                                            .collect(Collectors.joining(", "))));
+        }
     }
 
     /**

@@ -36,6 +36,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +100,11 @@ public final class MetaNode implements Closeable {
         Channels channels = opened(new Channels(seams.security(), identity, this::requestId));
         MetaMembers members = new MetaMembers(config.name(), operatorAddresses(), newest::get);
         MetaPeers peers = new MetaPeers(members::others, channels);
-        GroupSearch found = GroupSearch.of(config, folder.mark(), peers.ask(FIRST_CALL).values());
+        Collection<PeerReply> answers = peers.ask(FIRST_CALL).values();
+        if (folder.mark().isPresent()) {
+            LogOrigin.refuseOthers(folder.mark().get(), folder.raft(), answers);
+        }
+        GroupSearch found = GroupSearch.of(config, folder.mark(), answers);
         FolderMark mark = found.mark();
         if (!folder.mark().equals(Optional.of(mark))) {
             folder.mark(mark);
@@ -239,6 +244,7 @@ public final class MetaNode implements Closeable {
     }
 
     private PeerReply ofItself(ClusterMark mark, UUID group) {
+        LogOrigin origin = mark.origin(log.image());
         return PeerReply.newBuilder()
                 .setName(config.name())
                 .setRules(MetaRules.KNOWN)
@@ -246,7 +252,8 @@ public final class MetaNode implements Closeable {
                 .setOperatorAddress(config.self().operatorAddress())
                 .setRaftAddress(config.self().raftAddress())
                 .setGroup(group.toString())
-                .setClusterId(mark.cluster())
+                .setClusterId(origin.cluster())
+                .setFormerCluster(origin.former())
                 .addAllMembers(MemberChanges.described(log))
                 .setLeaderless(log.leader().isEmpty())
                 .setVersion(BuildVersion.text())

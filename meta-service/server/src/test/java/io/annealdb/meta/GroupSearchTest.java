@@ -85,9 +85,12 @@ class GroupSearchTest {
     }
 
     @Test
-    void membersThatLostTheirFoldersVoteAlthoughNobodyLeads() throws IOException {
+    void aMemberThatLostItsFolderStartsOnlyIfTheOthersCanHaveALeader() throws IOException {
         PeerReply left = peer(GROUP, "c", "m1", "m2", "m3").toBuilder().setLeaderless(true).build();
-        assertThat(GroupSearch.of(config(3), Optional.empty(), List.of(left)).members()).hasSize(3);
+        assertThatThrownBy(() -> GroupSearch.of(config(3), Optional.empty(), List.of(left)))
+                .hasMessageContaining("only these answer with their folders: m2. Start the others");
+        assertThat(GroupSearch.of(config(3), Optional.empty(), List.of(left, left)).members())
+                .hasSize(3);
     }
 
     @Test

@@ -8,10 +8,12 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.MetaNodeInfo;
 import io.annealdb.image.decide.MetaRules;
+import io.annealdb.image.decide.RecoveryDecisions;
 import io.annealdb.meta.client.MetaClient;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.proto.ChangeMembersReply;
 import io.annealdb.proto.ChangeMembersRequest;
+import io.annealdb.proto.MetaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,13 +62,39 @@ class MembersIT {
     }
 
     @Test
-    void twoOfThreeMayLoseTheirFoldersAndHaveALeaderAgain() throws Exception {
+    void twoLostFoldersOfThreeAreRecoveredAndTheThirdDoesNotMixIn() throws Exception {
         try (MetaCluster cluster = new MetaCluster(dir, 3).startAll()) {
+            cluster.client().execute(MetaCluster.createDatabase("before"));
+            ClusterImage held = cluster.client("meta-1").image(true);
             cluster.stopAll();
             cluster.loseFolder("meta-2");
             cluster.loseFolder("meta-3");
-            cluster.startAll();
-            assertThat(cluster.leader()).isNotEmpty();
+            cluster.start("meta-1");
+            assertThatThrownBy(() -> cluster.start("meta-2"))
+                    .hasMessageContaining("has an empty folder", "anneal meta recover");
+
+            cluster.stop("meta-1");
+            cluster.start("meta-2");
+            cluster.start("meta-3");
+            cluster.awaitReady();
+            assertThatThrownBy(() -> cluster.start("meta-1")).hasMessageContaining("founded twice");
+            MetaClient client = cluster.client("meta-2", "meta-3");
+            await().atMost(PATIENCE).until(() -> client.image(true).rules() == MetaRules.KNOWN);
+            MetaCommand.Builder recover =
+                    MetaCommand.newBuilder().setRecoverCluster(RecoveryDecisions.command(held, 7));
+            assertThat(client.execute(recover.build()).getError()).isEmpty();
+            assertThatThrownBy(() -> cluster.start("meta-1")).hasMessageContaining("founded twice");
+
+            cluster.loseFolder("meta-1");
+            cluster.start("meta-1");
+            cluster.awaitReady();
+            ClusterImage recovered = cluster.client("meta-1").image(true);
+            assertThat(recovered.clusterId()).isEqualTo(held.clusterId());
+            assertThat(recovered.databases())
+                    .extracting(DatabaseInfo::name)
+                    .containsExactly("before");
+            cluster.stop("meta-1");
+            cluster.start("meta-1");
         }
     }
 

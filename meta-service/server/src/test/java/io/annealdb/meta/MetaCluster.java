@@ -42,6 +42,7 @@ final class MetaCluster implements AutoCloseable {
     private final FreePorts ports = new FreePorts(new Random(), Set.of());
     private final Map<String, MetaNode> running = new TreeMap<>();
     private final Map<String, MetricRegistry> metrics = new TreeMap<>();
+    private final AtomicLong starts = new AtomicLong();
     private final AtomicLong aheadMillis = new AtomicLong();
     private final ThreadScheduler scheduler = new ThreadScheduler();
     private final List<Channels> channels = new ArrayList<>();
@@ -108,7 +109,7 @@ final class MetaCluster implements AutoCloseable {
         return new Seams(
                 () -> Instant.now().plusMillis(aheadMillis.get()),
                 InstantSource.system(),
-                new Random(name.hashCode()),
+                new Random(name.hashCode() + 31L * starts.incrementAndGet()),
                 scheduler,
                 metrics.computeIfAbsent(name, n -> new MetricRegistry()),
                 TransportSecurity.plaintext(),

@@ -58,15 +58,17 @@ public final class LeaderGate {
             return command.toBuilder().setReign(reign).build();
         }
         boolean waiting = standing.state() == Witnesses.State.WAITING;
+        return undecided(
+                command,
+                standing.why(),
+                waiting ? DoubtProto.NOT_CONFIRMED_YET : DoubtProto.FROM_THE_PAST);
+    }
+
+    /** The entry that stands for a command which is not admitted. */
+    public static MetaCommand undecided(MetaCommand command, String why, DoubtProto doubt) {
         return MetaCommand.newBuilder()
                 .setNow(command.getNow())
-                .setUndecided(
-                        UndecidedCommand.newBuilder()
-                                .setWhy(standing.why())
-                                .setDoubt(
-                                        waiting
-                                                ? DoubtProto.NOT_CONFIRMED_YET
-                                                : DoubtProto.FROM_THE_PAST))
+                .setUndecided(UndecidedCommand.newBuilder().setWhy(why).setDoubt(doubt))
                 .build();
     }
 

@@ -1,10 +1,12 @@
 package io.annealdb.image.decide;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaRecord;
 import io.annealdb.image.history.History.Verdict;
 import io.annealdb.image.history.Recovery;
+import io.annealdb.image.repair.RepairCodec;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.RecoverCluster;
 import java.util.zip.DataFormatException;
@@ -15,22 +17,35 @@ import java.util.zip.DataFormatException;
  * given out twice.
  */
 public final class RecoveryDecisions {
+    /** An entry of the log may have 4 MiB. */
+    private static final int COMMAND_BYTES_MAX = 3 << 20;
+
     private RecoveryDecisions() {}
 
-    /** The command that makes an image the cluster's. */
+    /**
+     * The command that makes an image the cluster's. That of a very large one is without
+     * certificates and ended jobs: background repair certifies anew.
+     */
     public static RecoverCluster command(ClusterImage image, long id) {
-        return RecoverCluster.newBuilder()
-                .setImage(Deflated.of(image.toProto().toByteArray()))
-                .setId(id)
-                .build();
+        ImageProto whole = image.toProto();
+        ByteString packed = Deflated.of(whole.toByteArray());
+        if (packed.size() > COMMAND_BYTES_MAX) {
+            ImageProto.Builder less = whole.toBuilder().clearCertificates().clearRepairs();
+            image.repairs().stream()
+                    .filter(job -> !job.state().ended())
+                    .forEach(job -> less.addRepairs(RepairCodec.encode(job)));
+            packed = Deflated.of(less.build().toByteArray());
+        }
+        return RecoverCluster.newBuilder().setImage(packed).setId(id).build();
     }
 
     static void recover(DecisionDraft draft, RecoverCluster asked) {
         ClusterImage image = draft.image();
         if (image.rules() < MetaRules.SET_ASIDE) {
             throw Refusal.because(
-                    "Some meta nodes run an older AnnealDB, which cannot recover. Run this version"
-                            + " on all of them, and try again.");
+                    "Some meta nodes run an older AnnealDB, which cannot recover, or have not"
+                            + " answered yet. Run this version on all of them, and try again in"
+                            + " ten seconds.");
         }
         if (image.history().recoveries().stream().anyMatch(r -> r.id() == asked.getId())) {
             return;

@@ -8,6 +8,7 @@ import io.annealdb.image.history.HistoryCodec;
 import io.annealdb.image.history.HistoryPoint;
 import io.annealdb.meta.log.CommandGate;
 import io.annealdb.points.NodeId;
+import io.annealdb.proto.DoubtProto;
 import io.annealdb.proto.HeartbeatRequest;
 import io.annealdb.proto.MetaCommand;
 import java.time.Duration;
@@ -86,6 +87,14 @@ public final class HistoryWatch implements CommandGate {
 
     @Override
     public MetaCommand admit(MetaCommand command, ClusterImage image) {
+        Optional<Stranger> caller = stranger.filter(known -> isStillThere(known, image));
+        if (command.hasRegisterDataNode() && image.dataNodes().isEmpty() && caller.isPresent()) {
+            // With a data node of its own this cluster could not be recovered into.
+            return LeaderGate.undecided(
+                    command,
+                    caller.get().describe(image) + ". For a new cluster instead, stop that node.",
+                    DoubtProto.FROM_THE_PAST);
+        }
         return gate.admit(command, image, clock.millis());
     }
 

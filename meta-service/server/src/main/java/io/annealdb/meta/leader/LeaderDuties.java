@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,10 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
 
     private static final Duration TICK = Duration.ofSeconds(5);
 
+    /** How long a cluster without data nodes waits for all its founders. */
+    private static final int FOUNDER_TICKS = 2;
+
+    private final AtomicLong ticks = new AtomicLong();
     private final RaftLog log;
     private final LivenessTable liveness;
     private final MetaPeers peers;
@@ -135,16 +140,17 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
         Optional<PeerReply> member =
                 peers.ask().values().stream()
                         .filter(peer -> !peer.getClusterId().isEmpty())
-                        .filter(members::isOfAnotherGroup)
                         .findFirst();
         member.ifPresent(
                 peer ->
                         LOG.error(
-                                "{} is of cluster {} already: no other one is founded beside it."
-                                        + " Start this meta node again, and add it: anneal meta"
-                                        + " add.",
+                                "{} is of cluster {} already: no other one is founded beside it. {}",
                                 peer.getName(),
-                                peer.getClusterId()));
+                                peer.getClusterId(),
+                                members.isOfAnotherGroup(peer)
+                                        ? "Start this meta node again, and add it: anneal meta add."
+                                        : "Start all meta nodes on empty folders, and run: anneal"
+                                                + " meta recover."));
         return member.isPresent();
     }
 
@@ -157,13 +163,18 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
         }
     }
 
-    /** Commands are decided by newer rules once every meta node runs a program that knows them. */
+    /**
+     * Commands are decided by newer rules once every meta node runs a program that knows them. A
+     * cluster that stays without data nodes does not wait for a founder: it may be there to be
+     * recovered, after that founder's machine was lost.
+     */
     private void raiseRules() throws NoLeaderException, InterruptedException {
         if (log.image().rules() >= MetaRules.KNOWN) {
             return;
         }
         Map<String, PeerReply> answers = peers.ask();
-        if (answers.keySet().containsAll(peers.names())) {
+        boolean waitedEnough = log.image().dataNodes().isEmpty() && ticks.get() >= FOUNDER_TICKS;
+        if (waitedEnough || answers.keySet().containsAll(peers.names())) {
             int known =
                     answers.values().stream()
                             .mapToInt(PeerReply::getRules)
@@ -187,6 +198,7 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
             takeOffice();
             return;
         }
+        ticks.incrementAndGet();
         attempt(
                 () -> {
                     raiseRules();

@@ -2,6 +2,7 @@ package io.annealdb.storage.engine;
 
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.shard.HeldShard;
+import io.annealdb.storage.shard.LocalShard;
 import java.time.Duration;
 import java.util.OptionalLong;
 
@@ -25,13 +26,15 @@ final class IdleShards {
 
     /**
      * To be called every {@link #LOOK_EVERY}. Of too many open shards only the excess is closed
-     * early, and what queries keep reading only if there are far more.
+     * early, and what queries keep reading only if there are far more. Shards with rows in their
+     * cache cannot be closed, and do not count: else they would crowd out all that are read.
      */
     static void close(Iterable<HeldShard> shards, OpenShards open, EngineOptions options) {
         long bytesLeft = options.cacheBytesMax() / READ_SHARE;
+        long written = open.stream().filter(LocalShard::hasCachedRows).count();
         for (HeldShard shard : shards) {
             int looks = LOOKS_BEFORE_CLOSE;
-            if (open.size() > options.openShardsMax()) {
+            if (open.size() - written > options.openShardsMax()) {
                 looks = open.size() <= (long) IN_USE_FACTOR * options.openShardsMax() ? 1 : 0;
             } else {
                 OptionalLong bytes = shard.heapBytesIfRead();

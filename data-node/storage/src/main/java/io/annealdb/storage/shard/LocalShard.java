@@ -376,6 +376,11 @@ public final class LocalShard implements Shard {
         return state.cacheSize();
     }
 
+    /** Takes no lock, so it may miss what has just come. */
+    public boolean hasCachedRows() {
+        return !state.active().isEmpty();
+    }
+
     public boolean hasUnflushedRows() {
         return state.hasUnflushedRows();
     }

@@ -151,6 +151,25 @@ class ManyShardsTest {
     }
 
     @Test
+    void shardsThatAreWrittenDoNotCrowdOutOneThatIsRead() throws IOException {
+        LocalEngine engine =
+                TestEngine.open(disk, new TestOptions().manyShards(0, 3).build(), scheduler);
+        for (ShardSpec spec : specs().subList(0, 6)) {
+            engine.openOrCreate(spec).store(rows.mixed(3));
+        }
+        HeldShard read = (HeldShard) engine.openOrCreate(specs().get(0));
+        read.flush();
+        scheduler.runAll();
+        read.view().close();
+
+        for (int look = 0; look < 5; look++) {
+            engine.letRest();
+        }
+
+        assertThat(read.isOpen()).isTrue();
+    }
+
+    @Test
     void ofTooManyOpenShardsOnlyTheUnusedExcessIsClosed() throws IOException {
         LocalEngine engine =
                 TestEngine.open(disk, new TestOptions().manyShards(0, 3).build(), scheduler);

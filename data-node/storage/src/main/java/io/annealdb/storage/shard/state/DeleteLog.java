@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.collect.Lists;
 import io.annealdb.points.Delete;
 import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.MalformedException;
@@ -86,7 +87,7 @@ public final class DeleteLog implements Closeable {
             Directory directory, String folder, GridGeometry grid, List<Delete> first)
             throws IOException {
         DeleteLog made = new DeleteLog(directory, folder, grid, 0);
-        first.forEach(delete -> made.take(SharedDelete.of(DeleteCodec.encode(delete))));
+        made.take(Lists.transform(first, delete -> SharedDelete.of(DeleteCodec.encode(delete))));
         made.rewrite();
         return made;
     }
@@ -183,29 +184,45 @@ public final class DeleteLog implements Closeable {
     }
 
     private RecordScan scan(String path) throws IOException {
-        return RecordScan.scan(
-                directory,
-                path,
-                LogFormat.DELETE_LOG,
-                (kind, payload, position) -> {
-                    try {
-                        take(SharedDelete.of(payload));
-                    } catch (MalformedException | IllegalArgumentException e) {
-                        damage = path + ": " + e.getMessage();
-                    }
-                });
+        List<KeptDeletes.Kept> found = new ArrayList<>();
+        try {
+            return RecordScan.scan(
+                    directory,
+                    path,
+                    LogFormat.DELETE_LOG,
+                    (kind, payload, position) -> {
+                        try {
+                            collect(SharedDelete.of(payload), found);
+                        } catch (MalformedException | IllegalArgumentException e) {
+                            damage = path + ": " + e.getMessage();
+                        }
+                    });
+        } finally {
+            deletes = deletes.with(found);
+        }
     }
 
     private String path() {
         return folder + "/" + name(generation);
     }
 
-    private boolean take(SharedDelete delete) {
-        if (known.contains(delete)) {
-            return false;
+    /** Whether any of them is new. */
+    private boolean take(List<SharedDelete> some) {
+        List<KeptDeletes.Kept> found = new ArrayList<>();
+        some.forEach(delete -> collect(delete, found));
+        if (!found.isEmpty()) {
+            deletes = deletes.with(found);
         }
-        deletes = deletes.with(delete, grid, hash);
-        return known.add(delete);
+        return !found.isEmpty();
+    }
+
+    private void collect(SharedDelete delete, List<KeptDeletes.Kept> found) {
+        if (!known.contains(delete)) {
+            found.add(
+                    new KeptDeletes.Kept(
+                            delete, grid.cellsOf(delete.delete()), hash.delete(delete.encoded())));
+            known.add(delete);
+        }
     }
 
     private void rewrite() throws IOException {
@@ -259,7 +276,7 @@ public final class DeleteLog implements Closeable {
             return false;
         }
         log.append(RecordFile.record(DELETE_RECORD, shared.encoded()));
-        return take(shared);
+        return take(List.of(shared));
     }
 
     /** After a failed write or force all deletes go into a new file; under its owner's lock. */

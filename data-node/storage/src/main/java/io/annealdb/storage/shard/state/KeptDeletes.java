@@ -8,8 +8,6 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
-import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.block.BlockFile;
 import java.util.ArrayList;
@@ -26,7 +24,7 @@ public final class KeptDeletes {
     private final List<Kept> kept;
     private final List<Delete> all;
 
-    /** Made when a series is first asked for: a start adds the deletes one by one. */
+    /** Made when a series is first asked for: a repair adds deletes one by one. */
     private final Supplier<SharedDeleteIndex> index;
 
     private final Map<BlockFile, RoaringBitmap> shown =
@@ -97,15 +95,6 @@ public final class KeptDeletes {
                         .filter(delete -> delete.minTime() <= to && from <= delete.maxTime())
                         .map(Delete::series)
                         .toList());
-    }
-
-    KeptDeletes with(SharedDelete shared, GridGeometry grid, ItemHash hash) {
-        return with(
-                List.of(
-                        new Kept(
-                                shared,
-                                grid.cellsOf(shared.delete()),
-                                hash.delete(shared.encoded()))));
     }
 
     KeptDeletes with(List<Kept> later) {

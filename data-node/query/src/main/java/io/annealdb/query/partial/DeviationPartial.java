@@ -167,7 +167,8 @@ final class DeviationPartial implements PortablePartial {
         double part = difference - squares[slot];
         double lost = (squares[slot] - (difference - part)) + (-mean - part);
         double distances = difference + (lost + squaresLow[slot] - meanLow);
-        return distances <= squares[slot] * ROUNDING * Math.sqrt(count) ? 0 : distances;
+        double noise = floats ? squares[slot] * ROUNDING * Math.sqrt(count) : 0;
+        return distances <= noise ? 0 : distances;
     }
 
     private void ensure(int slot) {

@@ -40,6 +40,8 @@ final class RaftSettings {
                 settings, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setTimeout(settings, millis(2_000));
         RaftClientConfigKeys.Rpc.setRequestTimeout(settings, millis(2_000));
+        // A member that returns gets its entries soon: with an empty log its vote does not count.
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings, "1ms,10, 500ms,1000000000");
         // A machine that slept for a minute is no reason to leave the cluster for good.
         RaftServerConfigKeys.setCloseThreshold(settings, TimeDuration.valueOf(30, TimeUnit.DAYS));
         return settings;

@@ -12,7 +12,7 @@ final class ClusterMark {
 
     private final MetaFolder folder;
     private final Executor executor;
-    private FolderMark mark; // under this object's lock, like the rest
+    private volatile FolderMark mark; // changed under this object's lock, like the rest
     private boolean foreign;
 
     ClusterMark(MetaFolder folder, FolderMark mark, Executor executor) {
@@ -21,17 +21,16 @@ final class ClusterMark {
         this.executor = executor;
     }
 
-    /** Hears of each image; does not block. */
+    /** Is notified of each image; does not block. */
     synchronized void heard(ClusterImage image) {
         String id = image.clusterId();
-        if (id.isEmpty() || id.equals(mark.cluster()) || id.equals(mark.formerCluster())) {
+        if (id.isEmpty() || id.equals(mark.formerCluster())) {
             foreign = false;
-            return;
-        }
-        if (mark.cluster().isEmpty() || image.history().replaced(mark.cluster())) {
-            mark = mark.ofCluster(id);
-            FolderMark named = mark;
-            executor.execute(() -> write(named));
+        } else if (id.equals(mark.cluster())
+                || mark.cluster().isEmpty()
+                || image.history().replaced(mark.cluster())) {
+            FolderMark named = id.equals(mark.cluster()) ? mark : mark.ofCluster(id);
+            change(named.withFormer(LogOrigin.of(named, image).former()));
             foreign = false;
         } else if (!foreign) {
             foreign = true;
@@ -43,6 +42,13 @@ final class ClusterMark {
         }
     }
 
+    private void change(FolderMark changed) {
+        if (!changed.equals(mark)) {
+            mark = changed;
+            executor.execute(this::writeNewest);
+        }
+    }
+
     /** Known from the folder before there is a leader; of no cluster until that has a name. */
     synchronized LogOrigin origin(ClusterImage image) {
         return LogOrigin.of(mark, image);
@@ -51,12 +57,14 @@ final class ClusterMark {
     /** The others have removed this node: it does not start on this folder again. */
     synchronized void removed() {
         mark = mark.ofRemoved();
-        write(mark);
+        writeNewest();
     }
 
-    private void write(FolderMark changed) {
+    private void writeNewest() {
         try {
-            folder.mark(changed);
+            synchronized (folder) {
+                folder.mark(mark);
+            }
         } catch (IOException e) {
             LOG.warn("The mark of the meta folder cannot be written; trying at the next start.", e);
         }

@@ -30,7 +30,7 @@ record FolderMark(
     /** What becomes of a meta node whose folder was set aside. */
     static final String WITHOUT_FOLDER =
             "it gets the state of the other meta nodes if a majority of them is well. Else, or if"
-                    + " there is no other, run: anneal meta recover.";
+                    + " there is no other, start all without their folders, and run: anneal meta recover.";
 
     private static final int FOUNDERS_MAX = 5;
     private static final String FIRST_LINE = "annealdb meta folder 1";
@@ -101,6 +101,10 @@ record FolderMark(
 
     FolderMark ofCluster(String clusterId) {
         return new FolderMark(name, group, peers, clusterId, cluster, removed);
+    }
+
+    FolderMark withFormer(String clusterId) {
+        return new FolderMark(name, group, peers, cluster, clusterId, removed);
     }
 
     FolderMark ofRemoved() {

@@ -47,7 +47,10 @@ record GroupSearch(FolderMark mark, List<Member> members) {
                         .filter(peer -> !peer.getClusterId().isEmpty())
                         .toList();
         if (!ofClusters.isEmpty()) {
-            return joining(config, ofClusters);
+            return joining(
+                    config,
+                    ofClusters,
+                    peers.stream().filter(GroupSearch::isOfFirstRelease).count());
         }
         if (known.isPresent()) {
             known.get().checkPeers(config);
@@ -56,7 +59,12 @@ record GroupSearch(FolderMark mark, List<Member> members) {
         return new GroupSearch(FolderMark.founding(config), configured(config));
     }
 
-    private static GroupSearch joining(MetaNodeConfig config, List<PeerReply> peers)
+    /** It says nothing of itself, and may well have its folder. */
+    private static boolean isOfFirstRelease(PeerReply peer) {
+        return peer.getGroup().isEmpty();
+    }
+
+    private static GroupSearch joining(MetaNodeConfig config, List<PeerReply> peers, long older)
             throws IOException {
         List<String> groups = peers.stream().map(PeerReply::getGroup).distinct().toList();
         if (groups.size() > 1) {
@@ -74,30 +82,11 @@ record GroupSearch(FolderMark mark, List<Member> members) {
                         .filter(known -> named(known, config.name()))
                         .findFirst()
                         .orElse(List.of());
-        if (!members.isEmpty()) {
-            requireMajority(config, peers, members);
+        if (peers.stream().allMatch(PeerReply::getLeaderless)
+                && peers.size() + older <= members.size() / 2) {
+            throw new NoMajorityException(config, peers, members.size());
         }
         return new GroupSearch(FolderMark.joining(config, group), members);
-    }
-
-    /**
-     * Raft counts no vote of an empty log for one that has entries. So members with new folders
-     * cannot help the others to a leader: they could only elect one of themselves.
-     */
-    private static void requireMajority(
-            MetaNodeConfig config, List<PeerReply> peers, List<Member> members) throws IOException {
-        if (peers.stream().allMatch(PeerReply::getLeaderless)
-                && peers.size() <= members.size() / 2) {
-            throw new IOException(
-                    "The meta node %s has an empty folder, and cluster %s has no leader: of its %d meta nodes only these answer with their folders: %s. Start the others first. If their folders are lost too, start all meta nodes on empty folders, and run: anneal meta recover"
-                            .formatted(
-                                    config.name(),
-                                    peers.get(0).getClusterId(),
-                                    members.size(),
-                                    peers.stream()
-                                            .map(PeerReply::getName)
-                                            .collect(Collectors.joining(", "))));
-        }
     }
 
     /**

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +22,9 @@ import java.util.stream.Stream;
  *     {@code ""}
  */
 record LogOrigin(String cluster, String former) {
-    /** A folder that began with a snapshot has the former cluster in its image alone. */
+    private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_(\\d+)");
+
+    /** The mark of an earlier release may not name the former cluster that its image has. */
     static LogOrigin of(FolderMark mark, ClusterImage image) {
         return new LogOrigin(
                 mark.cluster(),
@@ -66,24 +70,25 @@ record LogOrigin(String cluster, String former) {
     }
 
     private static ClusterImage newestSnapshot(Path raft) throws IOException {
-        List<Path> files;
+        Optional<Path> newest;
         try (Stream<Path> all = Files.exists(raft) ? Files.walk(raft) : Stream.empty()) {
-            files = all.filter(LogOrigin::isSnapshot).toList();
+            newest =
+                    all.filter(file -> snapshotIndex(file) >= 0)
+                            .max(Comparator.comparingLong(LogOrigin::snapshotIndex));
         }
-        ClusterImage newest = ClusterImage.EMPTY;
-        for (Path file : files) {
-            ClusterImage image = SnapshotFile.read(file).image();
-            newest = image.version() > newest.version() ? image : newest;
-        }
-        return newest;
+        return newest.isEmpty() ? ClusterImage.EMPTY : SnapshotFile.read(newest.get()).image();
     }
 
-    private static boolean isSnapshot(Path file) {
-        return file.getFileName().toString().matches("snapshot\\.\\d+_\\d+");
+    /** Of the last entry in it; -1 for another file. */
+    private static long snapshotIndex(Path file) {
+        Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
+        return name.matches() ? Long.parseLong(name.group(1)) : -1;
     }
 
     @Override
     public String toString() {
-        return "cluster " + cluster + (former.isEmpty() ? "" : " (recovered into " + former + ")");
+        return "cluster "
+                + cluster
+                + (former.isEmpty() ? "" : " (recovered into a log that began as " + former + ")");
     }
 }

@@ -1,6 +1,7 @@
 package io.annealdb.meta;
 
 import com.codahale.metrics.Gauge;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaNodeInfo;
 import io.annealdb.image.decide.MetaRules;
@@ -59,6 +60,9 @@ public final class MetaNode implements Closeable {
     /** The first call of a JVM takes a second or two; who is away refuses at once. */
     private static final Duration FIRST_CALL = Duration.ofSeconds(5);
 
+    /** Meta nodes that can have a leader have one after so long. */
+    private static final Duration ELECTION = Duration.ofSeconds(3);
+
     private static final Duration LOOK_AT_ADDRESS = Duration.ofSeconds(2);
 
     private final MetaNodeConfig config;
@@ -100,11 +104,7 @@ public final class MetaNode implements Closeable {
         Channels channels = opened(new Channels(seams.security(), identity, this::requestId));
         MetaMembers members = new MetaMembers(config.name(), operatorAddresses(), newest::get);
         MetaPeers peers = new MetaPeers(members::others, channels);
-        Collection<PeerReply> answers = peers.ask(FIRST_CALL).values();
-        if (folder.mark().isPresent()) {
-            LogOrigin.refuseOthers(folder.mark().get(), folder.raft(), answers);
-        }
-        GroupSearch found = GroupSearch.of(config, folder.mark(), answers);
+        GroupSearch found = findGroup(folder, peers);
         FolderMark mark = found.mark();
         if (!folder.mark().equals(Optional.of(mark))) {
             folder.mark(mark);
@@ -220,6 +220,24 @@ public final class MetaNode implements Closeable {
                                 List.of(() -> ServerInterceptors.intercept(endpoint, gate))));
         parts.push(streams::close);
         ports.log(config.name());
+    }
+
+    private GroupSearch findGroup(MetaFolder folder, MetaPeers peers) throws IOException {
+        try {
+            return askForGroup(folder, peers);
+        } catch (NoMajorityException perhapsElecting) {
+            Uninterruptibles.sleepUninterruptibly(ELECTION);
+            return askForGroup(folder, peers);
+        }
+    }
+
+    private GroupSearch askForGroup(MetaFolder folder, MetaPeers peers) throws IOException {
+        Collection<PeerReply> answers = peers.ask(FIRST_CALL).values();
+        Optional<FolderMark> mark = folder.mark();
+        if (mark.isPresent()) {
+            LogOrigin.refuseOthers(mark.get(), folder.raft(), answers);
+        }
+        return GroupSearch.of(config, mark, answers);
     }
 
     private <P extends Closeable> P opened(P part) {

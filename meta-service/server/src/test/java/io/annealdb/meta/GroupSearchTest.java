@@ -89,8 +89,10 @@ class GroupSearchTest {
         PeerReply left = peer(GROUP, "c", "m1", "m2", "m3").toBuilder().setLeaderless(true).build();
         assertThatThrownBy(() -> GroupSearch.of(config(3), Optional.empty(), List.of(left)))
                 .hasMessageContaining("only these answer with their folders: m2. Start the others");
-        assertThat(GroupSearch.of(config(3), Optional.empty(), List.of(left, left)).members())
-                .hasSize(3);
+        for (PeerReply other : List.of(left, PeerReply.getDefaultInstance())) {
+            assertThat(GroupSearch.of(config(3), Optional.empty(), List.of(left, other)).members())
+                    .hasSize(3);
+        }
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -46,6 +47,9 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
 
     /** How long a cluster without data nodes waits for all its founders. */
     private static final int FOUNDER_TICKS = 2;
+
+    /** As each answered last. */
+    private final Map<String, Integer> rulesByPeer = new ConcurrentHashMap<>();
 
     private final AtomicLong ticks = new AtomicLong();
     private final RaftLog log;
@@ -165,19 +169,20 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
 
     /**
      * Commands are decided by newer rules once every meta node runs a program that knows them. A
-     * cluster that stays without data nodes does not wait for a founder: it may be there to be
-     * recovered, after that founder's machine was lost.
+     * cluster that stays without data nodes does not wait for a founder that never answered: it may
+     * be there to be recovered, after that founder's machine was lost.
      */
     private void raiseRules() throws NoLeaderException, InterruptedException {
         if (log.image().rules() >= MetaRules.KNOWN) {
             return;
         }
         Map<String, PeerReply> answers = peers.ask();
+        answers.forEach((name, answer) -> rulesByPeer.put(name, answer.getRules()));
         boolean waitedEnough = log.image().dataNodes().isEmpty() && ticks.get() >= FOUNDER_TICKS;
         if (waitedEnough || answers.keySet().containsAll(peers.names())) {
             int known =
-                    answers.values().stream()
-                            .mapToInt(PeerReply::getRules)
+                    peers.names().stream()
+                            .mapToInt(name -> rulesByPeer.getOrDefault(name, MetaRules.KNOWN))
                             .reduce(MetaRules.KNOWN, Math::min);
             propose(command().setRaiseRules(RaiseRules.newBuilder().setTo(known)));
         }

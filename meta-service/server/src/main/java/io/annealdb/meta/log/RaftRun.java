@@ -37,7 +37,7 @@ final class RaftRun implements Closeable {
     static final String START_WITHOUT_FOLDER =
             "this node's meta folder aside, and start the node without it: it gets the state of"
                     + " the other meta nodes if a majority of them is well. Else, or if there is"
-                    + " no other, run: anneal meta recover.";
+                    + " no other, start all without their folders, and run: anneal meta recover.";
 
     /**
      * What all runs of a node have in common.

@@ -8,11 +8,15 @@ public final class Arithmetic {
 
     /**
      * @param floatDivision whether whole numbers divide into a float: so in SELECT, not in WHERE
-     * @return null where a side is null or the types do not go together
+     * @return null where a side is null or the types do not go together; beside a boolean null is
+     *     false
      */
     public static Object of(Operator operator, Object left, Object right, boolean floatDivision) {
-        if (left instanceof Boolean a && right instanceof Boolean b) {
-            return ofBooleans(operator, a, b);
+        if (left instanceof Boolean a && (right == null || right instanceof Boolean)) {
+            return ofBooleans(operator, a, Boolean.TRUE.equals(right));
+        }
+        if (left == null && right instanceof Boolean b) {
+            return ofBooleans(operator, false, b);
         }
         if (left instanceof Long a && right instanceof Long b) {
             return ofLongs(operator, a, b, floatDivision);

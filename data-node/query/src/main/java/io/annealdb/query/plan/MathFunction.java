@@ -83,9 +83,15 @@ public enum MathFunction {
             case SQRT -> Math.sqrt(x);
             case FLOOR -> Math.floor(x);
             case CEIL -> Math.ceil(x);
-            case ROUND -> Math.copySign(Math.floor(Math.abs(x) + 0.5), x);
+            case ROUND -> Math.copySign(halfUp(Math.abs(x)), x);
             default -> throw new IllegalStateException(this + " takes " + arguments);
         };
+    }
+
+    /** Adding a half first would round once more. */
+    private static double halfUp(double x) {
+        double whole = Math.floor(x);
+        return x - whole >= 0.5 ? whole + 1 : whole;
     }
 
     /** By squaring, as Go does, for the same last digit. */

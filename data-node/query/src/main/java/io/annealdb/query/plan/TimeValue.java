@@ -151,10 +151,17 @@ final class TimeValue {
                                     LocalTime.parse(
                                             hour + parts.group("hour") + parts.group("rest")));
             String offset = parts.group("offset");
-            return nanos(moment.atZone(offset == null ? zone : ZoneOffset.of(offset)));
+            return nanos(
+                    offset == null ? inZone(moment, zone) : moment.atZone(ZoneOffset.of(offset)));
         } catch (DateTimeException e) {
             throw new QueryException("invalid timestamp string", e);
         }
+    }
+
+    /** An hour that the clocks skip or repeat is resolved as Go does. */
+    private static ZonedDateTime inZone(LocalDateTime moment, ZoneId zone) {
+        ZoneOffset guess = zone.getRules().getOffset(moment.toInstant(ZoneOffset.UTC));
+        return moment.atZone(zone.getRules().getOffset(moment.toInstant(guess)));
     }
 
     private static LocalDateTime second(String text) {

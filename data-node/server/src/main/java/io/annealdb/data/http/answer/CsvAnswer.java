@@ -1,5 +1,6 @@
 package io.annealdb.data.http.answer;
 
+import com.google.common.base.CharMatcher;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ public final class CsvAnswer implements AnswerFormat {
         if (field.isEmpty()) {
             return field;
         }
-        boolean must = field.equals("\\.") || field.charAt(0) == ' ' || field.charAt(0) == '\t';
+        boolean must = field.equals("\\.") || CharMatcher.whitespace().matches(field.charAt(0));
         for (int i = 0; i < field.length() && !must; i++) {
             char c = field.charAt(i);
             must = c == ',' || c == '"' || c == '\n' || c == '\r';

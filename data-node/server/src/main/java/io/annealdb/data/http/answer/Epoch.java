@@ -53,18 +53,25 @@ public enum Epoch {
         if (zone.equals(ZoneOffset.UTC)) {
             return rfc3339(ns);
         }
-        Instant moment = Instant.ofEpochSecond(Math.floorDiv(ns, NS_PER_S));
-        ZoneOffset offset = zone.getRules().getOffset(moment);
-        String local = rfc3339(ns + offset.getTotalSeconds() * NS_PER_S);
-        return offset.equals(ZoneOffset.UTC)
-                ? local
-                : local.substring(0, local.length() - 1) + offset.getId();
+        long seconds = Math.floorDiv(ns, NS_PER_S);
+        int offset = zone.getRules().getOffset(Instant.ofEpochSecond(seconds)).getTotalSeconds();
+        StringBuilder out = clock(seconds + offset, (int) Math.floorMod(ns, NS_PER_S));
+        if (offset == 0) {
+            return out.append('Z').toString();
+        }
+        int minutes = Math.abs(offset) / 60; // RFC 3339 has no place for the seconds of old zones
+        two(minutes / 60, out.append(offset < 0 ? '-' : '+')).append(':');
+        return two(minutes % 60, out).toString();
     }
 
     /** RFC 3339 in UTC with as much of the fraction as there is. */
     static String rfc3339(long ns) {
-        long seconds = Math.floorDiv(ns, NS_PER_S);
-        int fraction = (int) Math.floorMod(ns, NS_PER_S);
+        return clock(Math.floorDiv(ns, NS_PER_S), (int) Math.floorMod(ns, NS_PER_S))
+                .append('Z')
+                .toString();
+    }
+
+    private static StringBuilder clock(long seconds, int fraction) {
         long day = Math.floorDiv(seconds, S_PER_DAY);
         int second = (int) Math.floorMod(seconds, S_PER_DAY);
         StringBuilder out = new StringBuilder(30);
@@ -81,7 +88,7 @@ public enum Epoch {
             }
             out.append('.').append(digits, 1, end);
         }
-        return out.append('Z').toString();
+        return out;
     }
 
     /**

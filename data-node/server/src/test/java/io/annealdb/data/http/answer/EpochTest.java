@@ -12,6 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EpochTest {
+    @Test
+    void aZoneHasNoSecondsAndNoEnd() {
+        assertThat(Epoch.rfc3339(1_000_000_000, ZoneId.of("Africa/Monrovia")))
+                .isEqualTo("1969-12-31T23:15:31-00:44");
+        assertThat(Epoch.rfc3339(Long.MAX_VALUE - 1, ZoneId.of("Asia/Tokyo")))
+                .isEqualTo("2262-04-12T08:47:16.854775806+09:00");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0,1970-01-01T00:00:00Z",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Values that are equal although their bits or their tags differ. The answers are InfluxDB's. */
-class EqualValuesTest {
+/** Values at the edges of their types. The answers are InfluxDB's. */
+class EdgeValuesTest {
     private final FakeCluster cluster = new FakeCluster(1_000_000, 2, 2).create("db");
 
     private String answer(String statement) {
@@ -46,6 +46,26 @@ class EqualValuesTest {
     void theMedianOfLargeIntegersIsRoundedOnce() {
         cluster.write("db", "m v=9007199254740993i 1", "m v=9007199254740995i 2");
         assertThat(answer("SELECT median(v) FROM m")).endsWith(" 9.007199254740992E15");
+    }
+
+    @Test
+    void whatIsWholeOrBelowAHalfIsNotRoundedUp() {
+        cluster.write("db", "m v=0.49999999999999994 1", "m v=4503599627370497 2", "m v=-2.5 3");
+        assertThat(answer("SELECT round(v) FROM m"))
+                .isEqualTo("m | time round | 1 0.0 | 2 4.503599627370497E15 | 3 -3.0");
+    }
+
+    @Test
+    void aMissingBooleanIsFalseBesideAnother() {
+        cluster.write("db", "m a=true 1", "m b=false 2");
+        assertThat(answer("SELECT a | b FROM m")).isEqualTo("m | time a_b | 1 true | 2 false");
+    }
+
+    @Test
+    void ofAnHourThatComesTwiceBerlinMeansTheSecond() {
+        cluster.write("db", "m v=1 1635640200000000000", "m v=2 1635643800000000000");
+        assertThat(answer("SELECT v FROM m WHERE time = '2021-10-31 02:30:00' tz('Europe/Berlin')"))
+                .endsWith(" 2.0");
     }
 
     @Test

@@ -92,7 +92,7 @@ public final class ShardList implements Closeable {
         list.version = scan.version();
         list.log = RecordFile.resume(root, NAME, scan.goodEnd(), RecordFile.SyncObserver.PLAIN);
         list.forceRead();
-        if (list.records > REWRITE_ABOVE_RECORDS && list.records > 4 * list.entries.size()) {
+        if (list.isMostlySpent()) {
             list.shorten();
         }
         return list;
@@ -109,6 +109,10 @@ public final class ShardList implements Closeable {
             LOG.warn("{} may not be on disk: {}", NAME, e.toString());
             shorten();
         }
+    }
+
+    private boolean isMostlySpent() {
+        return records > REWRITE_ABOVE_RECORDS && records > 4 * entries.size();
     }
 
     /** A long list is as good as a short one: no full disk keeps a node from its start. */
@@ -264,6 +268,9 @@ public final class ShardList implements Closeable {
         RecordFile to;
         long end = 0;
         synchronized (this) {
+            if (isMostlySpent()) {
+                shorten();
+            }
             if (log.broken() || !named || version < LogFormat.SHARD_LIST.version()) {
                 rewrite();
             }

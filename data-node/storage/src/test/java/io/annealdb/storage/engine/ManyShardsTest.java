@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
+import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.ShardView;
+import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
@@ -148,6 +150,20 @@ class ManyShardsTest {
             engine.letRest();
         }
         assertThat(shards).noneMatch(HeldShard::isOpen);
+    }
+
+    @Test
+    void theListOfShardsStaysShortWhileTheyComeAndGo() throws IOException {
+        try (ShardList list = ShardList.create(disk)) {
+            for (long id = 1; id <= 2_000; id++) {
+                list.put(new ShardList.Entry(TestEngine.spec(id), ShardHealth.WHOLE, ""));
+                list.remove(new ShardId(Math.max(1, id - 1)));
+            }
+        }
+        try (Directory.ReadFile file = disk.open(ShardList.NAME)) {
+            assertThat(file.size()).isLessThan(60_000);
+        }
+        assertThat(ShardList.read(disk)).hasSize(1);
     }
 
     @Test

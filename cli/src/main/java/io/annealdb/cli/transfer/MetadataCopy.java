@@ -5,6 +5,7 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.account.PasswordHash;
 import io.annealdb.image.account.Privilege;
 import io.annealdb.image.account.UserInfo;
+import io.annealdb.points.UrlPasswords;
 import io.annealdb.proto.CreateUser;
 import io.annealdb.proto.GrantPrivilege;
 import io.annealdb.proto.MetaCommand;
@@ -197,7 +198,7 @@ final class MetadataCopy {
                 "subscription "
                         + subscription.getName()
                         + " sends what is written here to "
-                        + String.join(", ", others)
+                        + UrlPasswords.hidden(String.join(", ", others))
                         + ": drop it if that leads back to this cluster");
         tried(
                 "subscription " + subscription.getName(),

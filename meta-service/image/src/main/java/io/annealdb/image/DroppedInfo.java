@@ -92,6 +92,24 @@ public record DroppedInfo(
                 id, kind, why, at, until, remains, only, queries, subscriptions, grants, found);
     }
 
+    /** Else a later user of that name would have the grant once the database is back. */
+    public DroppedInfo withoutGrantOf(String user) {
+        SortedMap<String, Privilege> others = new TreeMap<>(grants);
+        others.remove(user);
+        return new DroppedInfo(
+                id,
+                kind,
+                why,
+                at,
+                until,
+                remains,
+                only,
+                queries,
+                subscriptions,
+                others,
+                certificates);
+    }
+
     /** Its time counts from now on. */
     public DroppedInfo datedAt(long millis, long grace) {
         return new DroppedInfo(

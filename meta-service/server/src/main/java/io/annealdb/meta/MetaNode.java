@@ -19,6 +19,7 @@ import io.annealdb.meta.members.MetaMembers;
 import io.annealdb.meta.members.MetaPeers;
 import io.annealdb.meta.members.OwnAddress;
 import io.annealdb.meta.operator.ImageStreams;
+import io.annealdb.meta.operator.LeaderCatchUp;
 import io.annealdb.meta.operator.MetaEndpoint;
 import io.annealdb.meta.operator.MetaIdentity;
 import io.annealdb.meta.operator.OperatorCalls;
@@ -208,6 +209,7 @@ public final class MetaNode implements Closeable {
                 new OperatorGate(
                         new Operators(
                                 log::image, config.sharedSecret(), seams.clock(), seams.random()),
+                        new LeaderCatchUp(log),
                         OperatorCalls::needed,
                         false);
         server =

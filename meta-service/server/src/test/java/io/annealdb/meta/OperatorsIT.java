@@ -2,6 +2,7 @@ package io.annealdb.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.annealdb.image.ClusterImage;
@@ -11,18 +12,22 @@ import io.annealdb.image.decide.MetaRules;
 import io.annealdb.meta.client.MetaClient;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.proto.ChangeMembersRequest;
+import io.annealdb.proto.CreateSubscription;
 import io.annealdb.proto.CreateUser;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.RegisterDataNode;
 import io.annealdb.proto.SetOperatorLogin;
+import io.annealdb.proto.SubscriptionProto;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +119,53 @@ class OperatorsIT {
 
         assertThat(admin.execute(requireLogin(false)).getError()).isEmpty();
         assertThat(nobody.execute(MetaCluster.createDatabase("open")).getError()).isEmpty();
+    }
+
+    @Test
+    void whoIsNoAdminSeesNoPasswordOfASubscription() throws Exception {
+        admin.execute(MetaCluster.createDatabase("db"));
+        SubscriptionProto.Builder copy =
+                SubscriptionProto.newBuilder()
+                        .setDatabase("db")
+                        .setRetentionPolicy("autogen")
+                        .setName("copy")
+                        .addDestinations("http://u:secret@127.0.0.1:1/a@b");
+        admin.execute(
+                MetaCommand.newBuilder()
+                        .setCreateSubscription(
+                                CreateSubscription.newBuilder().setSubscription(copy))
+                        .build());
+        admin.execute(requireLogin(true));
+
+        assertThat(user.image(true).subscriptions().get(0).destinations())
+                .containsExactly("http://[REDACTED]@127.0.0.1:1/a@b");
+        assertThat(admin.image(true).subscriptions().get(0).destinations())
+                .isEqualTo(copy.getDestinationsList());
+    }
+
+    @Test
+    @Tag("long")
+    void aMetaNodeThatHasMissedTheLoginPassesOnNoCommandWithoutOne() throws Exception {
+        try (MetaCluster three = new MetaCluster(dir.resolve("three"), 3).startAll()) {
+            MetaClient ann = three.clientOf(basic("ann", "right"));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ann.image(true).rules() == MetaRules.KNOWN);
+            three.stop("meta-3");
+            ann.execute(create("ann", true));
+            assertThat(ann.execute(requireLogin(true)).getError()).isEmpty();
+            three.stopAll();
+            three.start("meta-3");
+
+            MetaClient stranger = three.client("meta-3");
+            CompletableFuture<Throwable> refusal =
+                    CompletableFuture.supplyAsync(
+                            () -> catchThrowable(() -> stranger.execute(create("evil", true))));
+            three.start("meta-1");
+
+            assertThat(refusal.get()).isInstanceOf(MetaUnavailableException.class);
+            three.awaitReady();
+            assertThat(ann.image(true).user("evil")).isEmpty();
+        }
     }
 
     private static Iterable<PasswordHash> passwords(ClusterImage image) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.ast;
 
+import io.annealdb.points.UrlPasswords;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -70,7 +71,10 @@ public sealed interface ServerStatement extends Statement {
                     + Text.ident(retentionPolicy)
                     + " DESTINATIONS "
                     + (all ? "ALL " : "ANY ")
-                    + destinations.stream().map(Text::string).collect(Collectors.joining(", "));
+                    + destinations.stream()
+                            .map(UrlPasswords::hidden)
+                            .map(Text::string)
+                            .collect(Collectors.joining(", "));
         }
     }
 

@@ -93,10 +93,6 @@ public final class Accounts {
             throw AccessRefusedException.unknown("username required");
         }
         Optional<UserInfo> known = cluster.image().user(given.user());
-        if (known.filter(user -> passwords.hasRefused(user.password(), given.password()))
-                .isPresent()) {
-            throw AccessRefusedException.unknown(WRONG);
-        }
         return known.filter(user -> isRight(given, user, address))
                 .or(() -> newest(given, address))
                 .orElseThrow(() -> AccessRefusedException.unknown(WRONG));

@@ -224,6 +224,7 @@ public final class DataNode implements Closeable {
                                 config.http().accounts().sharedSecret(),
                                 clock::confirmed,
                                 secrets),
+                        OperatorGate.CatchUp.NEVER,
                         new OperatorCalls(parts::image)::needed,
                         true);
         DataNodeService service =

@@ -225,7 +225,6 @@ class AuthenticationTest {
                 MetaCommand.newBuilder()
                         .setSetPassword(
                                 SetPassword.newBuilder().setUser("jdoe").setPassword(hash("new"))));
-        api.linearizable();
         assertThat(show("Token jdoe:new").statusCode()).isEqualTo(200);
         assertThat(show("Token jdoe:jdoe").statusCode()).isEqualTo(401);
     }
@@ -300,7 +299,7 @@ class AuthenticationTest {
         logger.addAppender(log);
         String statements = "SHOW DATABASES; CREATE USER eve WITH PASSWORD 'secret'";
         String forward =
-                "CREATE SUBSCRIPTION s ON db.autogen DESTINATIONS ALL 'http://u:secret@h:1'";
+                "CREATE SUBSCRIPTION s ON db.autogen DESTINATIONS ALL 'http://u:a/b@secret@h:1'";
         try {
             api.query("u", "root", "p", "root", "q", statements);
             api.query("u", "root", "p", "root", "q", forward);

@@ -43,6 +43,12 @@ final class AccountDecisions {
         UserInfo user = userOf(draft, asked.getName());
         keepAnAdmin(draft, user);
         draft.add(new MetaRecord.UserDropped(user.name()));
+        if (draft.image().rules() >= MetaRules.DROPPED_GRANTS) {
+            draft.image().dropped().stream()
+                    .filter(dropped -> dropped.grants().containsKey(user.name()))
+                    .map(dropped -> new MetaRecord.SetAside(dropped.withoutGrantOf(user.name())))
+                    .forEach(draft::add);
+        }
     }
 
     static void setPassword(DecisionDraft draft, SetPassword asked) {

@@ -48,8 +48,11 @@ public final class MetaRules {
      */
     public static final int LAST_COPIES = 9;
 
+    /** A user's grants on dropped databases go with the user. */
+    public static final int DROPPED_GRANTS = 10;
+
     /** The newest that this program decides by. */
-    public static final int KNOWN = LAST_COPIES;
+    public static final int KNOWN = DROPPED_GRANTS;
 
     private MetaRules() {}
 }

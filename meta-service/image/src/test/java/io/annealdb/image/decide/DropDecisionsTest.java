@@ -25,6 +25,7 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.CreateSubscription;
 import io.annealdb.proto.CreateUser;
 import io.annealdb.proto.DropExpired;
+import io.annealdb.proto.DropUser;
 import io.annealdb.proto.GrantPrivilege;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.PrivilegeProto;
@@ -144,6 +145,19 @@ class DropDecisionsTest {
         ShardInfo back = cluster.image.shard(shard).orElseThrow().shard();
         assertThat(cluster.image.certificate(shard).orElseThrow().ownerEpoch())
                 .isEqualTo(back.ownerEpoch());
+    }
+
+    @Test
+    void aLaterUserOfTheSameNameDoesNotInheritAGrant() {
+        createWithPoints("db");
+        user("bob");
+        cluster.run(agreed(dropDatabase("db")));
+        cluster.run(MetaCommand.newBuilder().setDropUser(DropUser.newBuilder().setName("bob")));
+        user("bob"); // there is no such database to grant
+
+        assertThat(cluster.error(agreed(undrop(lastDropped().id(), "")))).isEmpty();
+
+        assertThat(cluster.image.user("bob").orElseThrow().on("db")).isEqualTo(Privilege.NONE);
     }
 
     private void user(String name) {

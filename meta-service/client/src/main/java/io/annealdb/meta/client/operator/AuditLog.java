@@ -3,6 +3,7 @@ package io.annealdb.meta.client.operator;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.annealdb.points.UrlPasswords;
 import io.annealdb.proto.MetaCommand;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -50,15 +51,16 @@ public final class AuditLog {
                 .orElse("nothing");
     }
 
-    /** What is long is data, and left out. */
+    /** What is long or binary is data, and left out: an image has the hashes of passwords. */
     private static String content(Message message) {
         if (message.getSerializedSize() > LENGTH_MAX) {
             return "";
         }
         Message.Builder shown = message.toBuilder();
-        FieldDescriptor password = message.getDescriptorForType().findFieldByName(PASSWORD);
-        if (password != null) {
-            shown.clearField(password);
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (field.getName().equals(PASSWORD) || field.getType() == FieldDescriptor.Type.BYTES) {
+                shown.clearField(field);
+            }
         }
         String text = TextFormat.printer().emittingSingleLine(true).printToString(shown.build());
         return text.strip();
@@ -68,8 +70,7 @@ public final class AuditLog {
      * One record is one line, whatever somebody has called a user; addresses may have passwords.
      */
     private static String line(String text) {
-        String oneLine =
-                text.replaceAll("\\p{Cntrl}", " ").replaceAll("://[^/@\\s]+@", "://[REDACTED]@");
+        String oneLine = UrlPasswords.hidden(text.replaceAll("\\p{Cntrl}", " "));
         return oneLine.length() > LENGTH_MAX ? oneLine.substring(0, LENGTH_MAX) + " …" : oneLine;
     }
 }

@@ -1,12 +1,14 @@
 package io.annealdb.meta.client.operator;
 
 import io.annealdb.image.account.PasswordHash;
+import io.annealdb.points.UrlPasswords;
 import io.annealdb.proto.CurrentImageReply;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.ImageReply;
 import io.annealdb.proto.StatusReply;
+import io.annealdb.proto.SubscriptionProto;
 
-/** Takes the hashes of passwords out of answers to operators who are no admins. */
+/** Takes passwords and their hashes out of answers to operators who are no admins. */
 final class HiddenPasswords {
     private HiddenPasswords() {}
 
@@ -34,6 +36,16 @@ final class HiddenPasswords {
     private static ImageProto in(ImageProto image) {
         ImageProto.Builder out = image.toBuilder();
         out.getUsersBuilderList().forEach(user -> user.setPassword(PasswordHash.HIDDEN.text()));
+        out.getSubscriptionsBuilderList().forEach(HiddenPasswords::hide);
+        out.getDroppedBuilderList()
+                .forEach(each -> each.getSubscriptionsBuilderList().forEach(HiddenPasswords::hide));
         return out.build();
+    }
+
+    private static void hide(SubscriptionProto.Builder subscription) {
+        for (int at = 0; at < subscription.getDestinationsCount(); at++) {
+            subscription.setDestinations(
+                    at, UrlPasswords.hiddenInValid(subscription.getDestinations(at)));
+        }
     }
 }

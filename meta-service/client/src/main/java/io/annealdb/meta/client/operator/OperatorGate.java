@@ -29,7 +29,19 @@ public final class OperatorGate implements ServerInterceptor {
     private static final String NODES_ALONE =
             "Only nodes make this call, and the caller shows an operator's certificate.";
 
+    /** Brings the image that a call is judged by up to date. */
+    public interface CatchUp {
+        /** A node that must answer without meta judges by the image that it has. */
+        CatchUp NEVER = (needed, message) -> Optional.empty();
+
+        /**
+         * @return why the call ends, if that cannot be done
+         */
+        Optional<Status> before(Needed needed, Optional<Message> message);
+    }
+
     private final Operators operators;
+    private final CatchUp catchUp;
     private final BiFunction<String, Optional<Message>, Needed> rules;
     private final boolean notesActs;
 
@@ -40,9 +52,11 @@ public final class OperatorGate implements ServerInterceptor {
      */
     public OperatorGate(
             Operators operators,
+            CatchUp catchUp,
             BiFunction<String, Optional<Message>, Needed> rules,
             boolean notesActs) {
         this.operators = operators;
+        this.catchUp = catchUp;
         this.rules = rules;
         this.notesActs = notesActs;
     }
@@ -120,6 +134,11 @@ public final class OperatorGate implements ServerInterceptor {
         boolean admits(Optional<Message> message) {
             String method = getMethodDescriptor().getBareMethodName();
             Needed needed = rules.apply(method, message);
+            Optional<Status> outdated = catchUp.before(needed, message);
+            if (outdated.isPresent()) {
+                super.close(outdated.get(), new Metadata());
+                return false;
+            }
             Optional<Status> refusal =
                     needed.nodes() && role == Role.OPERATOR
                             ? Optional.of(Status.PERMISSION_DENIED.withDescription(NODES_ALONE))

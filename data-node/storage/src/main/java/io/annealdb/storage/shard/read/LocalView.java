@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
@@ -67,7 +68,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private final GridGeometry geometry;
     private final SeriesIndex index;
     private final SubcellReader subcellReader;
-    private final Map<String, Map<String, Set<FieldType>>> types;
+    private final Function<String, Map<String, Set<FieldType>>> types;
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
     private SeriesReader probe; // null until it is needed
     private volatile KeysInMemory newestKeys; // null until series are listed by them
@@ -85,7 +86,7 @@ public final class LocalView extends IndexedNames implements ShardView {
             GridGeometry geometry,
             SeriesIndex index,
             SubcellReader subcellReader,
-            Map<String, Map<String, Set<FieldType>>> types) {
+            Function<String, Map<String, Set<FieldType>>> types) {
         super(index);
         this.snapshot = snapshot;
         this.geometry = geometry;
@@ -316,7 +317,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public Map<String, Set<FieldType>> fields(String measurement) {
-        Map<String, Set<FieldType>> held = types.getOrDefault(measurement, Map.of());
+        Map<String, Set<FieldType>> held = types.apply(measurement);
         return hasDeletes() && Iterables.any(held.values(), of -> of.size() > 1)
                 ? shownTypes.computeIfAbsent(measurement, this::shown)
                 : held;
@@ -328,7 +329,7 @@ public final class LocalView extends IndexedNames implements ShardView {
      * worth a look.
      */
     private Map<String, Set<FieldType>> shown(String measurement) {
-        Map<String, Set<FieldType>> held = types.getOrDefault(measurement, Map.of());
+        Map<String, Set<FieldType>> held = types.apply(measurement);
         Map<String, Set<FieldType>> shown = new TreeMap<>();
         held.forEach(
                 (field, of) -> {

@@ -9,15 +9,16 @@ import io.annealdb.points.Stamp;
 import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The types that each field of each measurement has in a shard. As in InfluxDB, they outlast a
@@ -26,17 +27,14 @@ import java.util.TreeMap;
 public final class FieldTypes {
     private final FieldInterner interner;
 
-    /** Copied before it is changed if a view has it. The sets of types never change. */
-    private Map<String, Map<String, Set<FieldType>>> measurements = new HashMap<>();
+    /** The sets of types never change. */
+    private SnapshotMap<Map<String, Set<FieldType>>> measurements = new SnapshotMap<>();
 
     /** Measurements whose fields are in a map of their own; those of the others are interned. */
     private Set<String> changed = new HashSet<>();
 
     /** When each measurement was dropped last: what was written before has no say any more. */
     private final Map<String, Stamp> dropped = new HashMap<>();
-
-    /** As {@link #snapshot} gave it; null once something has changed. */
-    private Map<String, Map<String, Set<FieldType>>> known;
 
     /** What was added since a renewal began; null if none is under way. */
     private FieldTypes since;
@@ -61,9 +59,8 @@ public final class FieldTypes {
     public void renew(List<ShardFile> files) {
         FieldTypes added = since;
         since = null;
-        measurements = new HashMap<>();
+        measurements = new SnapshotMap<>();
         changed.clear();
-        known = null;
         files.forEach(this::addAll);
         added.measurements.forEach(
                 (measurement, fields) ->
@@ -99,7 +96,7 @@ public final class FieldTypes {
 
     /** Whether the measurement has any field. */
     public boolean has(String measurement) {
-        return measurements.containsKey(measurement);
+        return measurements.get(measurement) != null;
     }
 
     /**
@@ -126,7 +123,6 @@ public final class FieldTypes {
     }
 
     private void forget(String measurement) {
-        beginChange();
         measurements.remove(measurement);
         changed.remove(measurement);
         if (since != null) {
@@ -156,7 +152,6 @@ public final class FieldTypes {
             since.add(measurement, columns);
         }
         if (!columns.isEmpty() && !has(measurement)) {
-            beginChange();
             measurements.put(interner.measurement(measurement), firstFields(columns));
             return;
         }
@@ -191,20 +186,16 @@ public final class FieldTypes {
         return more;
     }
 
-    private void beginChange() {
-        if (known != null) {
-            measurements = new HashMap<>(measurements);
-            known = null;
-        }
+    private Map<String, Set<FieldType>> fields(String measurement) {
+        return Objects.requireNonNullElse(measurements.get(measurement), Map.of());
     }
 
     /** The fields of a measurement, in a map that may be changed. */
     private Map<String, Set<FieldType>> changing(String measurement) {
         if (!changed.contains(measurement)) {
-            beginChange();
             String name = interner.measurement(measurement);
             changed.add(name);
-            measurements.put(name, new TreeMap<>(measurements.getOrDefault(name, Map.of())));
+            measurements.put(name, new TreeMap<>(fields(name)));
         }
         return measurements.get(measurement);
     }
@@ -250,7 +241,7 @@ public final class FieldTypes {
     }
 
     private boolean hasAll(String measurement, Shape shape) {
-        Map<String, Set<FieldType>> fields = measurements.getOrDefault(measurement, Map.of());
+        Map<String, Set<FieldType>> fields = fields(measurement);
         for (Shape.Column column : shape.columns()) {
             if (!fields.containsKey(column.name())) {
                 return false;
@@ -292,12 +283,11 @@ public final class FieldTypes {
         return fields == null ? null : fields.get(field);
     }
 
-    /** All types as they are, for views; not to be changed. */
-    public Map<String, Map<String, Set<FieldType>>> snapshot() {
-        if (known == null) {
+    /** The fields of each measurement as they are, for views; not to be changed. */
+    public Function<String, Map<String, Set<FieldType>>> snapshot() {
+        if (!changed.isEmpty()) {
             intern();
-            known = Collections.unmodifiableMap(measurements);
         }
-        return known;
+        return measurements.snapshot(Map.of());
     }
 }

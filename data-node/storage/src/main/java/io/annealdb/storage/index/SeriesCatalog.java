@@ -110,6 +110,13 @@ final class SeriesCatalog {
         return found;
     }
 
+    /** The tags that some series of one measurement have. */
+    SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
+        SortedSet<String> tags = new TreeSet<>();
+        forEachSubset(some, subset -> subset.addTagKeysOf(measurement, tags));
+        return tags;
+    }
+
     /** By measurement in a range: the tags that some series have. */
     SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some, MeasurementRange range) {
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();

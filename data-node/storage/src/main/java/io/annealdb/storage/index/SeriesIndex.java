@@ -484,6 +484,11 @@ public final class SeriesIndex implements Closeable {
         return catalog.tagKeys(some, range);
     }
 
+    /** The same where all of them are of one measurement. */
+    public SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
+        return catalog.tagKeysOf(measurement, some);
+    }
+
     /** The measurements of some series that are in a range. */
     public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
         return catalog.measurements(some, range);

@@ -2,7 +2,9 @@ package io.annealdb.storage.index;
 
 import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
+import io.annealdb.storage.series.TagExamples;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -69,6 +71,17 @@ final class SubsetNames {
                     }
                     return true;
                 });
+    }
+
+    /** As {@link #addTagKeys}, where all the series are of one measurement. */
+    void addTagKeysOf(String measurement, Set<String> tags) {
+        if (set instanceof SeriesFile file
+                && size >= TagExamples.SERIES_MIN
+                && size * PAIRS_A_KEY >= set.tags().size()) {
+            file.tagExamples().addTagKeys(measurement, some, tags);
+        } else {
+            addTagKeys(name -> tags);
+        }
     }
 
     /**

@@ -36,6 +36,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     private final Footer footer;
     private final SortedTable keys;
     private final SortedTable names;
+    private final TagExamples tagExamples = new TagExamples(this);
     private final RoaringBitmap numbers;
     private final KeyPlaces places;
     private final Set<String> tags = new LinkedHashSet<>();
@@ -289,6 +290,10 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     @Override
     public Set<String> tags() {
         return tags;
+    }
+
+    public TagExamples tagExamples() {
+        return tagExamples;
     }
 
     SortedTable keyTable() {

@@ -20,8 +20,11 @@ import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,6 +68,40 @@ class ManySeriesTest {
                     Map.of("v", new FieldValue.IntegerValue(number)));
         }
         return rows.build();
+    }
+
+    @Test
+    void aLargeMeasurementHasTheTagsOfThoseSeriesThatAreAskedFor() throws IOException {
+        Rows.Builder rows = Rows.builder();
+        for (int number = 0; number < SERIES; number++) {
+            Map<String, String> tags = new HashMap<>(Map.of("pod", "p" + number));
+            tags.put("half", number % 2 == 0 ? "even" : "odd");
+            tags.put(number % 2 == 0 ? "even" : "odd", "yes");
+            if (number == 3 || number == SERIES - 4) {
+                tags.put("rare", "yes");
+            }
+            rows.add(
+                    SeriesKey.of(
+                            number == 0 ? "other" : "m", number == 0 ? Map.of("x", "y") : tags),
+                    5,
+                    new Stamp(1, 1, 1),
+                    Map.of("v", new FieldValue.IntegerValue(number)));
+        }
+        scheduler.forget();
+        Shard shard =
+                TestEngine.open(disk, new TestOptions().seriesMap(1_000, SERIES).build(), scheduler)
+                        .openOrCreate(TestEngine.spec(1));
+        shard.store(rows.build());
+        scheduler.runAll();
+        SeriesPredicate all = new SeriesPredicate.MeasurementIs("m");
+        SeriesPredicate odd =
+                new SeriesPredicate.All(List.of(all, new SeriesPredicate.TagIs("half", "odd")));
+
+        try (ShardView view = shard.view()) {
+            assertThat(view.tagKeys(all).get("m"))
+                    .containsExactly("even", "half", "odd", "pod", "rare");
+            assertThat(view.tagKeys(odd).get("m")).containsExactly("half", "odd", "pod", "rare");
+        }
     }
 
     /**

@@ -10,9 +10,11 @@ import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Names as the series index of a database has them, of the series that are visible. */
@@ -69,7 +71,13 @@ public abstract class IndexedNames implements NameSource {
     @Override
     public SortedMap<String, SortedSet<String>> tagKeys(
             SeriesPredicate predicate, MeasurementRange range) {
-        return index.tagKeys(visible(predicate), range);
+        RoaringBitmap visible = visible(predicate);
+        Set<String> named = predicate.onlyMeasurements().orElse(Set.of());
+        if (named.size() == 1 && range.isAll() && !visible.isEmpty()) {
+            String only = named.iterator().next();
+            return new TreeMap<>(Map.of(only, index.tagKeysOf(only, visible)));
+        }
+        return index.tagKeys(visible, range);
     }
 
     @Override

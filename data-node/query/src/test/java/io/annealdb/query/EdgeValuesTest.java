@@ -38,6 +38,12 @@ class EdgeValuesTest {
                                                 + " "
                                                 + t)
                         .toArray(String[]::new));
+        cluster.write(
+                "db",
+                IntStream.range(0, 360)
+                        .mapToObj(t -> "i v=1775230182151820297i " + t)
+                        .toArray(String[]::new));
+        assertThat(answer("SELECT stddev(v) FROM i")).isEqualTo("i | time stddev | 0 0.0");
         assertThat(answer("SELECT stddev(v) FROM c")).isEqualTo("c | time stddev | 0 0.0");
         assertThat(answer("SELECT stddev(w) FROM c")).startsWith("c | time stddev | 0 1.000");
     }

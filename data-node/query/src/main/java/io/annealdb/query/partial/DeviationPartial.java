@@ -167,7 +167,7 @@ final class DeviationPartial implements PortablePartial {
         double part = difference - squares[slot];
         double lost = (squares[slot] - (difference - part)) + (-mean - part);
         double distances = difference + (lost + squaresLow[slot] - meanLow);
-        double noise = floats ? squares[slot] * ROUNDING * Math.sqrt(count) : 0;
+        double noise = squares[slot] * ROUNDING * Math.sqrt(count);
         return distances <= noise ? 0 : distances;
     }
 

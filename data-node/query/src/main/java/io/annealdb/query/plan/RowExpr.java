@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A column of the answer, computed from what a row holds: null wherever one part is null. */
+/**
+ * A column of the answer, computed from what a row holds: null wherever one part is null, but
+ * beside a boolean.
+ */
 @FunctionalInterface
 public interface RowExpr {
     Object of(Object[] row);

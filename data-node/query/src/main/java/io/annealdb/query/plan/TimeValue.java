@@ -138,7 +138,7 @@ final class TimeValue {
                 return nanos(second(text).atZone(ZoneOffset.UTC));
             }
             if (DATE.matcher(text).matches()) {
-                return nanos(LocalDate.parse(text).atStartOfDay(zone));
+                return nanos(inZone(LocalDate.parse(text).atStartOfDay(), zone));
             }
             Matcher parts = MOMENT.matcher(text);
             if (!parts.matches()) {

@@ -24,6 +24,10 @@ public final class Accounts {
     private final ClusterView cluster;
     private final InstantSource clock;
     private final SecondLook newest;
+
+    /** For passwords that were refused before: agents repeat them, and would use up the others. */
+    private final SecondLook newestAgain;
+
     private final PasswordMemory passwords;
     private final Optional<UserToken> tokens;
     private final Meter refused;
@@ -42,7 +46,8 @@ public final class Accounts {
         this.settings = settings;
         this.cluster = cluster;
         this.clock = clock;
-        this.newest = new SecondLook(cluster, clock);
+        this.newest = new SecondLook(cluster, clock, SecondLook.QUESTIONS_A_SECOND_MAX);
+        this.newestAgain = new SecondLook(cluster, clock, 1);
         this.passwords = new PasswordMemory(random, comparingMax, clock);
         this.tokens =
                 settings.sharedSecret().isEmpty()
@@ -93,13 +98,16 @@ public final class Accounts {
             throw AccessRefusedException.unknown("username required");
         }
         Optional<UserInfo> known = cluster.image().user(given.user());
+        boolean repeated =
+                known.filter(user -> passwords.hasRefused(user.password(), given.password()))
+                        .isPresent();
         return known.filter(user -> isRight(given, user, address))
-                .or(() -> newest(given, address))
+                .or(() -> newest(repeated ? newestAgain : newest, given, address))
                 .orElseThrow(() -> AccessRefusedException.unknown(WRONG));
     }
 
-    private Optional<UserInfo> newest(Credentials.Password given, String address) {
-        Optional<UserInfo> known = newest.image().user(given.user());
+    private Optional<UserInfo> newest(SecondLook look, Credentials.Password given, String address) {
+        Optional<UserInfo> known = look.image().user(given.user());
         if (known.isEmpty()) {
             passwords.matchesNobody(given.user(), given.password(), address);
         }

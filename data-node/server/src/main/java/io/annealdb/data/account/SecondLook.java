@@ -18,11 +18,13 @@ final class SecondLook {
 
     private final ClusterView cluster;
     private final InstantSource clock;
+    private final int questionsASecondMax;
     private Instant second = Instant.MIN;
     private int asked; // in that second
     private volatile String metaTrouble = "";
 
-    SecondLook(ClusterView cluster, InstantSource clock) {
+    SecondLook(ClusterView cluster, InstantSource clock, int questionsASecondMax) {
+        this.questionsASecondMax = questionsASecondMax;
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -51,6 +53,6 @@ final class SecondLook {
             second = now;
             asked = 0;
         }
-        return asked++ < QUESTIONS_A_SECOND_MAX;
+        return asked++ < questionsASecondMax;
     }
 }

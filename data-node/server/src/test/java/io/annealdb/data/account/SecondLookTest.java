@@ -39,7 +39,8 @@ class SecondLookTest {
                             return Optional.empty();
                         }
                     },
-                    () -> now);
+                    () -> now,
+                    SecondLook.QUESTIONS_A_SECOND_MAX);
 
     @Test
     void refusalsDoNotKeepMetaBusy() {

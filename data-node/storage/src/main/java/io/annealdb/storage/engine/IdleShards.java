@@ -27,7 +27,8 @@ final class IdleShards {
     /**
      * To be called every {@link #LOOK_EVERY}. Of too many open shards only the excess is closed
      * early, and what queries keep reading only if there are far more. Shards with rows in their
-     * cache cannot be closed, and do not count: else they would crowd out all that are read.
+     * cache cannot be closed, and count only towards the latter: else they would crowd out all that
+     * are read.
      */
     static void close(Iterable<HeldShard> shards, OpenShards open, EngineOptions options) {
         long bytesLeft = options.cacheBytesMax() / READ_SHARE;

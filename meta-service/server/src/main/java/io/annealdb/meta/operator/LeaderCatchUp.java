@@ -6,6 +6,7 @@ import io.annealdb.meta.client.operator.OperatorGate;
 import io.annealdb.meta.log.NoLeaderException;
 import io.annealdb.meta.log.RaftLog;
 import io.annealdb.proto.ImageRequest;
+import io.annealdb.proto.MetaCommand;
 import io.grpc.Status;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ public final class LeaderCatchUp implements OperatorGate.CatchUp {
 
     @Override
     public Optional<Status> before(Needed needed, Optional<Message> message) {
-        if (!needed.admin() && message.filter(LeaderCatchUp::asksForNewest).isEmpty()) {
+        if (!needsMajority(needed, message.orElse(null))) {
             return Optional.empty();
         }
         try {
@@ -36,7 +37,11 @@ public final class LeaderCatchUp implements OperatorGate.CatchUp {
         }
     }
 
-    private static boolean asksForNewest(Message message) {
-        return message instanceof ImageRequest image && image.getLinearizable();
+    /** A backup that has failed is counted without the log. */
+    private static boolean needsMajority(Needed needed, Message message) {
+        if (message instanceof MetaCommand command && command.getNoteBackup().getFailed()) {
+            return false;
+        }
+        return needed.admin() || message instanceof ImageRequest image && image.getLinearizable();
     }
 }

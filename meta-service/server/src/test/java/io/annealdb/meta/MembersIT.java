@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class MembersIT {
     }
 
     @Test
+    @Tag("long")
     void twoLostFoldersOfThreeAreRecoveredAndTheThirdDoesNotMixIn() throws Exception {
         try (MetaCluster cluster = new MetaCluster(dir, 3).startAll()) {
             cluster.client().execute(MetaCluster.createDatabase("before"));

@@ -165,6 +165,9 @@ public final class DebtLedger implements Closeable {
      * @return how many debts that were
      */
     public int pay(Collection<ShardId> shards, long beforeMillis) throws IOException {
+        if (shards.isEmpty()) {
+            return 0; // each new image comes by here, and the lock may wait for the disk
+        }
         RecordFile to = null;
         long end = 0;
         int paid = 0;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class RepeatedDeletesTest {
     }
 
     @Test
+    @Tag("long")
     void eachShardHasItsDeletesBack() throws IOException {
         BackupManifest manifest = saved();
         assertThat(Files.size(folder.resolve(manifest.path()))).isLessThan(2L * LONG.length);

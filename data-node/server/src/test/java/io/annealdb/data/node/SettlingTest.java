@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a coordinator asks of owners so that they settle; docs/decisions/0005-settling.md. */
@@ -315,6 +316,7 @@ class SettlingTest {
     }
 
     @Test
+    @Tag("long")
     void aResetDropsAnyNumberOfValues() throws Exception {
         long at = anOwnerFromThePast();
         int more = (1 << 17) + 1_000; // than it holds in memory at a time

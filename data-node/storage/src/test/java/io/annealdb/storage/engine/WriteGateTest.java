@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes are refused before memory or disk runs out, nothing is lost, and they go on. */
@@ -182,6 +183,7 @@ class WriteGateTest {
     }
 
     @Test
+    @Tag("long")
     void aWriterIsNotRefusedBecauseOthersFillTheCacheDuringItsFlush() throws Exception {
         open(disk, new TestOptions().cacheBytesMax(5_000).build());
         List<Callable<Void>> writers = new ArrayList<>();

@@ -6,13 +6,20 @@ import static io.annealdb.image.decide.Commands.register;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.repair.CertificateCodec;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.digest.CellDigest;
+import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.DoubtProto;
+import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.InitCluster;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.proto.RaiseRules;
+import io.annealdb.repair.job.ShardCertificate;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** An old copy of the meta folder is put back, or the folder is lost. */
@@ -65,6 +72,29 @@ class RecoveryTest {
         assertThat(ask(createDatabase("new")).getDoubt()).isEqualTo(DoubtProto.NOT_CONFIRMED_YET);
         beat(3);
         assertThat(ask(createDatabase("new")).getError()).isEmpty();
+    }
+
+    @Test
+    void anImageOfVeryManyCertificatesFitsIntoAnEntryOfTheLog() {
+        ClusterImage copy = cluster.image;
+        ask(createDatabase("new"));
+        Random random = new Random(1);
+        ImageProto.Builder large = cluster.image.toProto().toBuilder();
+        for (long shard = 1; shard <= 150_000; shard++) {
+            CellDigest sums =
+                    new CellDigest(random.nextLong(), random.nextLong(), random.nextLong(), 1);
+            ShardRoot root = new ShardRoot(sums, random.nextLong());
+            large.addCertificates(
+                    CertificateCodec.encode(
+                            new ShardCertificate(
+                                    new ShardId(shard), 1, 5, root, CellSet.NONE, 0, "r-1")));
+        }
+        MetaCommand.Builder command = recover(ClusterImage.fromProto(large.build()));
+        putBack(copy);
+
+        assertThat(command.build().getSerializedSize()).isLessThan(4 << 20);
+        assertThat(ask(command).getError()).isEmpty();
+        assertThat(cluster.image.database("new")).isPresent();
     }
 
     @Test

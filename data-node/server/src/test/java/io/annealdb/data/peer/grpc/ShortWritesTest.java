@@ -70,6 +70,14 @@ class ShortWritesTest {
         };
     }
 
+    private void awaitShortCalls(GrpcPeer peer) {
+        await().untilAsserted(
+                        () -> {
+                            peer.write(write(1)).join();
+                            assertThat(shortCalls).hasPositiveValue();
+                        });
+    }
+
     @Test
     void whatIsStoredIsAnsweredEitherWay() throws IOException {
         ReplicaReply stored = new ReplicaReply.Stored(List.of(), 4);
@@ -127,11 +135,7 @@ class ShortWritesTest {
                         });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
-            await().untilAsserted(
-                            () -> {
-                                peer.write(write(1)).join();
-                                assertThat(shortCalls).hasPositiveValue();
-                            });
+            awaitShortCalls(peer);
             long before = served.calls();
             peer.write(write(2));
             await().until(() -> served.calls() == before + 1);
@@ -166,11 +170,7 @@ class ShortWritesTest {
                         });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
-            await().untilAsserted(
-                            () -> {
-                                peer.write(write(1)).join();
-                                assertThat(shortCalls).hasPositiveValue();
-                            });
+            awaitShortCalls(peer);
             long before = served.calls();
             CompletableFuture<ReplicaReply> first = peer.write(write(2));
             await().until(() -> served.calls() == before + 1);

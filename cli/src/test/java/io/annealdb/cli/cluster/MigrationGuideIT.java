@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the commands of docs/migrating.md against a real influxd. */
+@Tag("long")
 class MigrationGuideIT {
     private static final Path GUIDE = Path.of("../docs/migrating.md");
     private static final String MARK = "<!-- played by MigrationGuideIT -->\n```sh\n";

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class RingRepairIT {
     }
 
     @Test
+    @Tag("long")
     void aRingHealsAShardThatIsWrittenToWithoutAFailedWrite() throws Exception {
         Ledger ledger = new Ledger();
         cluster.query(1, "", "CREATE DATABASE hot");

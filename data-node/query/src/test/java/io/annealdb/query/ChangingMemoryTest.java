@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other queries take and free memory while a statement runs: it fails, or answers as alone. */
+@Tag("long")
 class ChangingMemoryTest {
     private static final int TIMES = 12_000;
     private static final int BYTES_MAX = 1 << 20;

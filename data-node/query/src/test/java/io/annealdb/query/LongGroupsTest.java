@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class LongGroupsTest {
                 "sum(v), last(s) FROM m, n",
                 "sum(v) FROM (SELECT v FROM m)",
             })
+    @Tag("long")
     void answersAreThoseOfEnoughMemory(String calls) {
         for (String rest :
                 List.of(

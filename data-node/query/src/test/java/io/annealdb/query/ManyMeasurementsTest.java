@@ -9,6 +9,7 @@ import io.annealdb.query.statement.DeleteCheck;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class ManyMeasurementsTest {
                 "SHOW SERIES EXACT CARDINALITY",
                 "SELECT sum(f) FROM /m/",
             })
+    @Tag("long")
     void pagesOfAnySizeGiveTheSameAnswer(String statement) {
         String whole = Answer.of(CLUSTER, statement);
         assertThat(whole).isNotEmpty().doesNotContainIgnoringCase("error");

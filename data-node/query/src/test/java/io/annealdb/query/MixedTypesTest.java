@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class MixedTypesTest {
                     GROUP BY pod ORDER BY time DESC LIMIT 3 | 3000 true,2000 7,1000 s7
                     WHERE pod =~ /7$/ LIMIT 1 OFFSET 200 | 1000 s1007
                     """)
+    @Tag("long")
     void groupsThatFindNoRoomKeepTheTypeOfEachValue(String rest, String rows, @TempDir Path disk) {
         for (int pod = 0; pod < 2_000; pod++) {
             String[] values = {pod + ".5", "\"s" + pod + "\"", pod + "i", "true"};

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * opening finds that damage again. The repair may have sent no row, since a copy of files writes
  * nothing to a log.
  */
+@Tag("long")
 class RepairedShardTest {
     /** Where the newest rows are when the disk is harmed. */
     enum Newest {

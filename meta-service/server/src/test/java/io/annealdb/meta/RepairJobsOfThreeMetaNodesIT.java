@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repair job is the cluster's, not that of the meta node that runs it. */
+@Tag("long")
 class RepairJobsOfThreeMetaNodesIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

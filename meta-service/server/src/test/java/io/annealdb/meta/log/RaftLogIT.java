@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,7 @@ class RaftLogIT {
 
     /** New files of the log cannot be made for a while, as on a disk that is full. */
     @Test
+    @Tag("long")
     void aLogThatCouldNotBeWrittenGoesOnWhenThereIsRoom() throws Exception {
         found(1, new RaftLog.Tuning(1000, 1 << 10, Duration.ofSeconds(1)));
         create(0, 3);
@@ -166,6 +168,7 @@ class RaftLogIT {
     }
 
     @Test
+    @Tag("long")
     void aLeaderWhoseDiskHangsLetsAnotherLead() throws Exception {
         found(3);
         create(0, 1);

@@ -93,6 +93,7 @@ public final class HeldShard implements Shard {
             open = opener.open(spec, new ShardOpening(spec, services, condition, openedBefore));
             openedBefore = true;
             unchecked = false;
+            open.state.wroteAt(lastWriteMillis);
             open.takeIntoUse();
             unused = 0;
         }

@@ -10,12 +10,16 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
+import io.annealdb.storage.Forgetting;
+import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A node exits when its heap is full, so files that need too much of it are not merged. */
@@ -133,5 +137,43 @@ class MergeGroupsTest {
         fixture.assertHolds();
         fixture.restart();
         fixture.assertHolds();
+    }
+
+    @Test
+    void aFlushDoesNotRewriteALargeFile() throws IOException {
+        Fixture fixture =
+                new Fixture(
+                        1, new TestOptions().cacheBytesMax(64L << 20).compactAtFiles(2).build());
+        byte[] noise = new byte[1_500_000];
+        new Random(1).nextBytes(noise);
+        FieldValue text = new FieldValue.StringValue(Base64.getEncoder().encodeToString(noise));
+        Rows.Builder rows = Rows.builder();
+        rows.add(CPU, 0, new Stamp(1, 1, 1), Map.of("s", text));
+        fixture.store(rows.build());
+        fixture.shard.flush();
+        String large = fixture.blockFiles().get(0);
+        for (int time = 1; time < 10; time++) {
+            store(fixture, time, time + 1);
+            fixture.shard.flush();
+            fixture.scheduler.runAll();
+            assertThat(fixture.blockFiles()).hasSize(2).contains(large);
+        }
+    }
+
+    @Test
+    void aForgottenValueTakesAlongWhatItHasOverwrittenInFilesThatStayApart() throws IOException {
+        Fixture fixture = filled(1_000);
+        Rows.Builder rows = Rows.builder();
+        rows.add(CPU, 5, new Stamp(1L << 40, 1, 1), Map.of("v", new FieldValue.FloatValue(1)));
+        Rows later = rows.build();
+        fixture.shard.store(later);
+        fixture.shard.flush();
+        fixture.scheduler.forget();
+        try (Forgetting forgetting = fixture.shard.forgetting(1)) {
+            forgetting.add(0, later);
+            assertThat(forgetting.commit(RewritePace.FREE)).isEqualTo(1);
+        }
+        assertThat(fixture.blockFiles()).hasSize(8);
+        assertThat(fixture.shard.digest().total().values()).isEqualTo(479);
     }
 }

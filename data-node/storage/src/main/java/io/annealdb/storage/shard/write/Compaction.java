@@ -24,6 +24,9 @@ final class Compaction {
     /** So many of the smallest files are tried with each other. */
     private static final int PAIRED_MAX = 32;
 
+    /** A file of that size is merged with a smaller one however small that is. */
+    private static final long SMALL_BYTES = 1 << 20;
+
     private final ShardState shard;
     private final ShardDigest digest;
 
@@ -70,8 +73,9 @@ final class Compaction {
     }
 
     /**
-     * The smallest two, and on from there while a file is not much larger than those before it and
-     * the heap has room; none if there are few files, or no two fit.
+     * The smallest, and on from there while a file is not much larger than those before it and the
+     * heap has room; none if there are few files, or no two of about one size fit. Beside many
+     * files that cannot grow, each flush would otherwise rewrite the one large file that can.
      */
     static List<ShardFile> chosen(List<ShardFile> files, EngineOptions options) {
         if (files.size() < options.compactAtFiles()) {
@@ -82,7 +86,8 @@ final class Compaction {
         long sum = 0;
         int count = 0;
         for (ShardFile file : sorted) {
-            if (count >= 2 && file.file().bytes() > 2 * sum) {
+            boolean cheap = count == 0 || count == 1 && file.file().bytes() <= SMALL_BYTES;
+            if (!cheap && file.file().bytes() > 2 * sum) {
                 break;
             }
             sum += file.file().bytes();
@@ -97,8 +102,8 @@ final class Compaction {
     }
 
     /**
-     * Where the smallest two do not fit: others of about one size that do, as those with the same
-     * series.
+     * Where the smallest two do not go together: others of about one size that fit, as those with
+     * the same series.
      *
      * @param sorted by size
      */

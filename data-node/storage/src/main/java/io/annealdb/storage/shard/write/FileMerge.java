@@ -30,6 +30,9 @@ final class FileMerge {
     private final ForgottenValues forgotten;
     private final RewritePace pace;
 
+    /** Bytes that the pace was notified of; the last block of a series counts with the next one. */
+    private long paced;
+
     FileMerge(ShardServices services, ForgottenValues forgotten, RewritePace pace) {
         this.services = services;
         this.forgotten = forgotten;
@@ -56,6 +59,7 @@ final class FileMerge {
         RoaringBitmap ids = inputs.ids(); // known to the index from here on
         long heapBytes = MergeGroups.heapBytes(files, services.options());
         services.owner().checkHeap(heapBytes);
+        paced = writer.bytes();
         writer.expect(ids.getCardinality());
         try (SeriesListing all = services.index().listing()) {
             IntFunction<SeriesKey> keys = all.keysInOrder(ids);
@@ -68,18 +72,27 @@ final class FileMerge {
 
     private void write(Candidate series, SeriesReader reader, BlockFileWriter writer)
             throws IOException {
-        long before = writer.bytes();
         reader.startAll(series.key(), series.id(), EVERYTHING);
         writer.startSeries(series.key(), series.id());
+        boolean any = false;
         while (reader.next()) {
             MergedRows rows = reader.rows();
             long values = (long) rows.size() * rows.lanes().length;
             if (forgotten.dropFrom(series.key(), series.id(), rows)) {
                 writer.add(rows);
             }
-            pace.after(values, writer.bytes() - before);
-            before = writer.bytes();
+            pace(values, writer);
+            any = true;
         }
         writer.endSeries();
+        if (!any) {
+            pace(0, writer); // a long stretch of deleted series can be ended too
+        }
+    }
+
+    private void pace(long values, BlockFileWriter writer) throws IOException {
+        long bytes = writer.bytes();
+        pace.after(values, bytes - paced);
+        paced = bytes;
     }
 }

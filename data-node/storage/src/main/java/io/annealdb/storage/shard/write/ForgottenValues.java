@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * Values that a merge leaves out: each by its series, time, field and type, and its stamp, if all
- * witnesses have named it. For one thread.
+ * witnesses have named it. It takes along what it has overwritten, which may lie in files that are
+ * merged apart from it. For one thread.
  */
 final class ForgottenValues {
     static final ForgottenValues NONE = new ForgottenValues(List.of());
@@ -56,10 +57,11 @@ final class ForgottenValues {
         if (witnesses.isEmpty() || !witnesses.stream().allMatch(each -> each.names(id))) {
             return true;
         }
-        BitSet all = named(witnesses.get(0).reader(), series, id, piece);
+        BitSet exactly = new BitSet();
+        BitSet all = named(witnesses.get(0).reader(), series, id, piece, exactly);
         for (Witness witness : witnesses.subList(1, witnesses.size())) {
             if (!all.isEmpty()) {
-                all.and(named(witness.reader(), series, id, piece));
+                all.and(named(witness.reader(), series, id, piece, exactly));
             }
         }
         BitSet rows = new BitSet();
@@ -67,14 +69,22 @@ final class ForgottenValues {
                 .forEach(
                         place -> {
                             piece.drop(place / MergedRows.ROWS_MAX, place % MergedRows.ROWS_MAX);
-                            rows.set(place % MergedRows.ROWS_MAX);
+                            if (exactly.get(place)) {
+                                rows.set(place % MergedRows.ROWS_MAX);
+                            }
                         });
         points += rows.cardinality();
         return IntStream.range(0, piece.lanes().length).anyMatch(lane -> piece.present(lane) > 0);
     }
 
-    /** The places of a piece that a witness names: lane × {@link MergedRows#ROWS_MAX} + row. */
-    private static BitSet named(SeriesReader reader, SeriesKey series, int id, MergedRows piece) {
+    /**
+     * The places of a piece whose values a witness names, or later ones: lane × {@link
+     * MergedRows#ROWS_MAX} + row.
+     *
+     * @param exactly gets those whose very values it names
+     */
+    private static BitSet named(
+            SeriesReader reader, SeriesKey series, int id, MergedRows piece, BitSet exactly) {
         BitSet places = new BitSet();
         reader.startAll(
                 series,
@@ -87,7 +97,7 @@ final class ForgottenValues {
                 for (int lane = 0; at >= 0 && lane < named.lanes().length; lane++) {
                     if (named.has(lane, row)) {
                         Stamp stamp = named.stamps().get(named.stampOf(lane)[row]);
-                        mark(named.lanes()[lane], stamp, piece, at, places);
+                        mark(named.lanes()[lane], stamp, piece, at, places, exactly);
                     }
                 }
             }
@@ -97,12 +107,23 @@ final class ForgottenValues {
 
     /** The lanes of a merge of files are sorted. */
     private static void mark(
-            Shape.Column column, Stamp stamp, MergedRows piece, int at, BitSet places) {
+            Shape.Column column,
+            Stamp stamp,
+            MergedRows piece,
+            int at,
+            BitSet places,
+            BitSet exactly) {
         int lane = Arrays.binarySearch(piece.lanes(), column);
-        if (lane >= 0
-                && piece.has(lane, at)
-                && piece.stamps().get(piece.stampOf(lane)[at]).equals(stamp)) {
-            places.set(lane * MergedRows.ROWS_MAX + at);
+        if (lane < 0 || !piece.has(lane, at)) {
+            return;
+        }
+        int order = piece.stamps().get(piece.stampOf(lane)[at]).compareTo(stamp);
+        int place = lane * MergedRows.ROWS_MAX + at;
+        if (order <= 0) {
+            places.set(place);
+        }
+        if (order == 0) {
+            exactly.set(place);
         }
     }
 }

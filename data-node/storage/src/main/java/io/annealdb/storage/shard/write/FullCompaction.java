@@ -131,7 +131,7 @@ final class FullCompaction {
         try (Snapshot all = shard.snapshot().withoutCaches()) {
             List<ShardFile> after = new ArrayList<>();
             List<List<ShardFile>> due = new ArrayList<>();
-            for (List<ShardFile> group : groups(all.files())) {
+            for (List<ShardFile> group : MergeGroups.of(all.files(), shard.services().options())) {
                 if (isDone(group, all.kept())) {
                     after.addAll(group);
                 } else {
@@ -141,13 +141,6 @@ final class FullCompaction {
             after.addAll(write(due, all.kept()));
             return new Outcome(all.files(), after, all.kept());
         }
-    }
-
-    /** A value that is forgotten takes along what it has overwritten, wherever that is. */
-    private List<List<ShardFile>> groups(List<ShardFile> files) {
-        return forgotten.isEmpty() || files.isEmpty()
-                ? MergeGroups.of(files, shard.services().options())
-                : List.of(files);
     }
 
     private boolean isDone(List<ShardFile> group, KeptDeletes deletes) {

@@ -137,7 +137,7 @@ public final class Upkeep {
             switch (merge) {
                 case SOME -> rewrites.compact();
                 case ALIKE -> rewrites.compactAlike();
-                case FULL -> rewrites.compactFully();
+                case FULL -> compactFullyOrSome();
             }
         } catch (HeapShortException e) {
             LOG.debug("{} is compacted later: {}", shard, e.getMessage());
@@ -153,6 +153,22 @@ public final class Upkeep {
             synchronized (this) {
                 running = false;
             }
+        }
+    }
+
+    /** Where disk or heap have no room for all files, small ones must not pile up meanwhile. */
+    private void compactFullyOrSome() throws IOException {
+        try {
+            rewrites.compactFully();
+        } catch (IOException ofAll) {
+            try {
+                if (!shard.isClosing()) {
+                    rewrites.compact();
+                }
+            } catch (IOException ofSome) {
+                ofAll.addSuppressed(ofSome);
+            }
+            throw ofAll;
         }
     }
 }

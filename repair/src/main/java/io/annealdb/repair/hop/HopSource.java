@@ -46,6 +46,7 @@ public final class HopSource {
     private final ItemHash hash;
     private final int salt;
     private SettledCells successorsSettled = SettledCells.NONE; // until it has told
+    private ReplicaHealth successorsHealth = ReplicaHealth.UNKNOWN; // as of a dry run
     private boolean tellsSettled; // however many bytes it takes
 
     public HopSource(
@@ -227,11 +228,10 @@ public final class HopSource {
                 listener.deletesDiffer(ownOnly, theirsOnly);
                 answer = compare(snapshot, true);
             }
-            boolean missing;
             if (answer instanceof Answer.Equal equal) {
-                missing = equal.health() == ReplicaHealth.MISSING;
+                successorsHealth = equal.health();
             } else if (answer instanceof Answer.ContentDiffers differ) {
-                missing = differ.health() == ReplicaHealth.MISSING;
+                successorsHealth = differ.health();
                 long values = snapshot.root(successorsSettled).content().values();
                 if (!copiesFiles(own.health(), differ.health(), values, differ.values())) {
                     count = new DifferenceCount(listener);
@@ -240,10 +240,16 @@ public final class HopSource {
             } else {
                 throw new IOException("the successor answered " + answer + " to a comparison");
             }
+            boolean missing = successorsHealth == ReplicaHealth.MISSING;
             HopDifference difference = count.difference(missing, ownOnly.size());
             meter.enter(difference.isEmpty() ? HopPhase.SKIPPED : HopPhase.VERIFIED);
             return new HopOutcome(meter.report(), difference);
         }
+    }
+
+    /** What the successor said of the copy that the {@link #dryRun} was compared with. */
+    public ReplicaHealth successorsHealth() {
+        return successorsHealth;
     }
 
     /**

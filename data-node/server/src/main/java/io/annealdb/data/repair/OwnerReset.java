@@ -14,6 +14,7 @@ import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.DifferenceListener.DifferingValue;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.HopOutcome;
+import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.hop.HopSource;
@@ -174,20 +175,24 @@ final class OwnerReset {
                         return progress.cancelled();
                     }
                 };
-        HopOutcome outcome =
+        HopSource source =
                 new HopSource(
-                                new Hop(order.owner(), peer),
-                                replica,
-                                new RemoteSuccessor(peers.peer(peer), order.repairId(), own),
-                                Throttle.NONE,
-                                clock,
-                                counting)
-                        .dryRun(listener);
+                        new Hop(order.owner(), peer),
+                        replica,
+                        new RemoteSuccessor(peers.peer(peer), order.repairId(), own),
+                        Throttle.NONE,
+                        clock,
+                        counting);
+        HopOutcome outcome = source.dryRun(listener);
         metadataBytes = earlier + outcome.report().metadataBytes();
-        if (outcome.difference().missingShard()) {
+        ReplicaHealth health = source.successorsHealth();
+        if (health == ReplicaHealth.MISSING || health == ReplicaHealth.DAMAGED) {
             throw new IOException(
-                    "node %s, which was up to date, has lost shard %s meanwhile: what it lacks says nothing"
-                            .formatted(peer, order.shard()));
+                    "node %s, which was up to date, has lost %sshard %s meanwhile: what it is missing need not have been deleted"
+                            .formatted(
+                                    peer,
+                                    health == ReplicaHealth.DAMAGED ? "a part of " : "",
+                                    order.shard()));
         }
     }
 

@@ -308,6 +308,24 @@ class SettlingTest {
     }
 
     @Test
+    void aResetTakesNoDamageOfTheOthersForADelete() throws Exception {
+        long at = anOwnerFromThePast();
+        for (int witness = 1; witness <= 2; witness++) {
+            shard(witness).flush();
+            cluster.crash(witness);
+            for (String file : cluster.disk(witness).list("data/db/autogen/1")) {
+                if (file.endsWith(".block")) {
+                    cluster.disk(witness).remove("data/db/autogen/1/" + file);
+                }
+            }
+            cluster.start(witness);
+        }
+        pass(1);
+        assertThatThrownBy(() -> reset(at)).hasMessageContaining("has lost a part of shard 1");
+        assertThat(shard(3).rowCount()).isEqualTo(4);
+    }
+
+    @Test
     void aResetKeepsWhatOneOfTheOthersStillHolds() throws Exception {
         long at = anOwnerFromThePast();
         shard(2).store(old("m v=7 " + (T0 + 5)));

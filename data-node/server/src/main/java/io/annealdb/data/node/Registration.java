@@ -84,6 +84,11 @@ public final class Registration {
                             + " of this cluster, remove the file from it and start the node again"
                             + " while a meta leader runs; it keeps its data.");
         }
+        if (record.isEmpty() && directory.exists("data/" + NodeRecord.FILE)) {
+            throw new StartException(
+                    "%1$s is no data folder, but %1$s/data is one. Set [data] dir to that."
+                            .formatted(folder));
+        }
         if (record.isPresent() && !record.get().name().equals(name)) {
             throw new StartException(
                     "data folder "

@@ -58,6 +58,17 @@ class NodeFilesGoldenTest {
                 .hasMessageContaining("If /data is the data folder of node data-2");
     }
 
+    /** The default of {@code [data] dir} is the parent of the folder that packages set. */
+    @Test
+    void theParentOfADataFolderIsNotTakenForANewOne() throws IOException {
+        DATA_2.write(disk);
+        disk.makeFolder("data");
+        disk.rename(NodeRecord.FILE, "data/" + NodeRecord.FILE);
+        assertThatThrownBy(() -> Registration.checkFolder(disk, "/lib", "data-2"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("/lib/data is one");
+    }
+
     @Test
     void aStartWithoutMetaHasAnIncarnationThatMetaNeverGives() {
         assertThat(DATA_2.incarnationWithoutMeta()).isNegative();

@@ -7,6 +7,7 @@ import io.annealdb.storage.shard.ShardFolders;
 import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,9 @@ final class UnlistedFolders {
     private static final String DATA = "data";
     private static final String LOG_FOLDER = "wal";
 
+    /** What has another name was not made here, as in a folder that is set by mistake. */
+    private static final Pattern SHARD_NUMBER = Pattern.compile("\\d+");
+
     private final Directory root;
 
     UnlistedFolders(Directory root) {
@@ -34,7 +38,11 @@ final class UnlistedFolders {
             for (String database : root.list(kind)) {
                 for (String policy : root.list(kind + "/" + database)) {
                     String folder = database + "/" + policy;
-                    root.list(kind + "/" + folder).forEach(id -> left.add(folder + "/" + id));
+                    for (String id : root.list(kind + "/" + folder)) {
+                        if (SHARD_NUMBER.matcher(id).matches()) {
+                            left.add(folder + "/" + id);
+                        }
+                    }
                 }
             }
         }

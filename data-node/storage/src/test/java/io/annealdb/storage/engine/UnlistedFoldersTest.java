@@ -181,4 +181,13 @@ class UnlistedFoldersTest {
         assertThat(fixture.shard.health()).isEqualTo(ShardHealth.MISSING);
         assertThat(fixture.shard.rowCount()).isPositive();
     }
+
+    @Test
+    void whatIsNotNamedLikeAShardStays() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.disk.makeFolder("data/hh/3");
+        fixture.disk.append("data/hh/3/1.hints").close();
+        fixture.restart();
+        assertThat(fixture.disk.exists("data/hh/3/1.hints")).isTrue();
+    }
 }

@@ -47,14 +47,16 @@ public final class SelectStart {
     }
 
     /**
+     * @param readAtOnce whether totals may be computed here, to save shards a question
      * @throws QueryException with InfluxDB's text
      */
-    public QueryResult begin(SelectStatement statement) {
+    public QueryResult begin(SelectStatement statement, boolean readAtOnce) {
         target = statement.into() == null ? "" : statement.into().name();
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
         try {
-            Optional<QueryResult> quick = withFieldsBefore(statement, select);
+            Optional<QueryResult> quick =
+                    readAtOnce ? withFieldsBefore(statement, select) : Optional.empty();
             return quick.isPresent()
                     ? quick.get()
                     : plan(statement, select, false).run(context, this::release);

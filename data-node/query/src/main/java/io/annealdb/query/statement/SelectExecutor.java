@@ -27,7 +27,12 @@ public final class SelectExecutor {
      * @throws QueryException with InfluxDB's text
      */
     public QueryResult execute(SelectStatement statement, QueryContext context) {
-        return new SelectStart(shards, context).begin(statement);
+        return new SelectStart(shards, context).begin(statement, true);
+    }
+
+    /** As {@link #execute}, but totals are computed only once the result is read. */
+    public QueryResult prepare(SelectStatement statement, QueryContext context) {
+        return new SelectStart(shards, context).begin(statement, false);
     }
 
     /**

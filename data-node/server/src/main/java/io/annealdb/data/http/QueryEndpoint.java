@@ -104,7 +104,7 @@ final class QueryEndpoint implements Endpoint {
                 return;
             }
             try (QueryLine.Turn turn = line.await(statements);
-                    RunningQuery running = executor.begin(shown, request.database())) {
+                    RunningQuery running = begin(statements, shown, request)) {
                 running.askedBy(exchange.access().user(), exchange.sender());
                 exchange.onBroken(running::cancel);
                 StatementRun run =
@@ -134,6 +134,13 @@ final class QueryEndpoint implements Endpoint {
                 format.finish();
             }
         }
+    }
+
+    private RunningQuery begin(
+            List<Statement> statements, Supplier<String> shown, QueryRequest request) {
+        return QueryLine.areAboutQueries(statements)
+                ? executor.beginAboutQueries(shown, request.database())
+                : executor.begin(shown, request.database());
     }
 
     private List<Statement> parse(Parameters form) throws IOException {
@@ -232,7 +239,7 @@ final class QueryEndpoint implements Endpoint {
             StatementAudit audit) {
         String error;
         try (QueryLine.Turn turn = line.await(statements);
-                RunningQuery running = executor.begin(shown, request.database())) {
+                RunningQuery running = begin(statements, shown, request)) {
             running.askedBy(request.access().user(), sender);
             StatementRun run =
                     new StatementRun(

@@ -151,7 +151,7 @@ final class QueryLine {
      * @throws Refusal if too many wait already
      */
     Turn await(List<? extends Statement> statements) {
-        if (Iterables.all(statements, QueryLine::isAboutQueries)) {
+        if (areAboutQueries(statements)) {
             return () -> {};
         }
         if (come.incrementAndGet() > most) {
@@ -168,6 +168,11 @@ final class QueryLine {
         Running query = new Running();
         running.add(query);
         return query;
+    }
+
+    /** Whether they only show queries or end them, and so must not wait for these. */
+    static boolean areAboutQueries(List<? extends Statement> statements) {
+        return Iterables.all(statements, QueryLine::isAboutQueries);
     }
 
     private static boolean isAboutQueries(Statement statement) {

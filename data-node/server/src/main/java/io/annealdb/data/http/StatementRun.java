@@ -95,12 +95,13 @@ final class StatementRun {
      */
     String incompleteShards() {
         int from = begun.size();
-        boolean lastFailed = from > 0 && begun.get(from - 1).error != null;
-        for (int id = from; id < statements.size() && !lastFailed; id++) {
+        boolean ended =
+                !error.isEmpty() || rowsLeft <= 0 || from > 0 && begun.get(from - 1).error != null;
+        for (int id = from; id < statements.size() && !ended; id++) {
             if (statements.get(id).changes()) {
                 break;
             }
-            lastFailed = begin(id).error != null;
+            ended = begin(id, true).error != null;
         }
         sealed = true;
         TreeSet<ShardId> shards = new TreeSet<>();
@@ -160,10 +161,15 @@ final class StatementRun {
         }
     }
 
-    private Begun begin(int id) {
+    private Begun begin(int id, boolean readLater) {
         Begun one;
         try {
-            one = new Begun(executor.execute(statements.get(id), request, running), null);
+            Statement statement = statements.get(id);
+            StatementAnswer answer =
+                    readLater
+                            ? executor.prepare(statement, request, running)
+                            : executor.execute(statement, request, running);
+            one = new Begun(answer, null);
         } catch (QueryException e) {
             unavailable |= e.passes();
             one = new Begun(null, e.getMessage());
@@ -193,7 +199,7 @@ final class StatementRun {
 
     /** False if it ended with an error, which is written. */
     private boolean write(int id) {
-        Begun one = id < begun.size() ? begun.get(id) : begin(id);
+        Begun one = id < begun.size() ? begun.get(id) : begin(id, false);
         if (one.error != null) {
             fail(id, one.error);
             return false;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -55,6 +56,7 @@ public final class QueryRegistry {
     private final Counter killed;
     private final Meter slow;
     private final QueryMemory memory;
+    private final Semaphore places;
     private final AtomicLong begun = new AtomicLong();
     private final ConcurrentMap<Long, Running> running = new ConcurrentHashMap<>();
     private final Set<Running> served = ConcurrentHashMap.newKeySet();
@@ -75,6 +77,11 @@ public final class QueryRegistry {
             MetricRegistry metrics,
             SpillFolder spills) {
         this.memory = QueryMemory.ofHeap(spills, settings.bufferBytes());
+        this.places =
+                new Semaphore(
+                        settings.concurrentMax() > 0
+                                ? settings.concurrentMax()
+                                : Integer.MAX_VALUE);
         this.self = self;
         this.settings = settings;
         this.clock = clock;
@@ -91,16 +98,24 @@ public final class QueryRegistry {
      * @throws QueryException if as many run as may
      */
     RunningQuery begin(Supplier<String> text, String database) {
-        long id = begun.incrementAndGet() * NODES + self.value() % NODES;
-        Running query = new Running(id, text, database, settings.timeout(), settings.slowAfter());
-        running.put(id, query);
         int most = settings.concurrentMax();
-        if (most > 0 && running.size() > most) {
-            running.remove(id);
-            query.close();
+        if (!places.tryAcquire()) {
             throw QueryException.passing(
                     "max-concurrent-queries limit exceeded(" + most + ", " + most + ")", null);
         }
+        return register(text, database, true);
+    }
+
+    /** For whoever has to see and end those that take all places. */
+    RunningQuery beginBeyondLimit(Supplier<String> text, String database) {
+        return register(text, database, false);
+    }
+
+    private Running register(Supplier<String> text, String database, boolean hasPlace) {
+        long id = begun.incrementAndGet() * NODES + self.value() % NODES;
+        Running query = new Running(id, text, database, settings.timeout(), settings.slowAfter());
+        query.hasPlace = hasPlace;
+        running.put(id, query);
         return query;
     }
 
@@ -195,6 +210,7 @@ public final class QueryRegistry {
         private final long thread = Thread.currentThread().getId();
         private final long allocatedBefore = THREADS.getThreadAllocatedBytes(thread);
         private final QueryMemory.Room room = memory.enter();
+        private boolean hasPlace; // set before another thread sees it
         private volatile boolean cancelled;
         private volatile boolean tooLarge;
         private volatile boolean calledStuck;
@@ -252,7 +268,11 @@ public final class QueryRegistry {
 
         @Override
         public boolean isEnded() {
-            return cancelled || tooLarge;
+            return cancelled || tooLarge || isOverdue();
+        }
+
+        private boolean isOverdue() {
+            return deadline != Instant.MAX && clock.instant().isAfter(deadline);
         }
 
         @Override
@@ -272,7 +292,7 @@ public final class QueryRegistry {
                         "the query was ended, since this node's memory was nearly full: ask for"
                                 + " less time or fewer series, or give the node a larger heap");
             }
-            if (deadline != Instant.MAX && clock.instant().isAfter(deadline)) {
+            if (isOverdue()) {
                 throw QueryException.tooCostly("query-timeout limit exceeded");
             }
             return cancelled;
@@ -324,6 +344,7 @@ public final class QueryRegistry {
             room.close();
             served.remove(this);
             if (running.remove(id) != null) {
+                places.release(hasPlace ? 1 : 0);
                 logIfSlow();
                 finished.update(duration().toNanos(), TimeUnit.NANOSECONDS);
             }

@@ -112,8 +112,24 @@ public final class StatementExecutor implements Statements {
     }
 
     @Override
+    public RunningQuery beginAboutQueries(Supplier<String> text, String database) {
+        return running.beginBeyondLimit(text, database);
+    }
+
+    @Override
     public StatementAnswer execute(
             Statement statement, QueryRequest request, RunningQuery running) {
+        return execute(statement, request, running, false);
+    }
+
+    @Override
+    public StatementAnswer prepare(
+            Statement statement, QueryRequest request, RunningQuery running) {
+        return execute(statement, request, running, true);
+    }
+
+    private StatementAnswer execute(
+            Statement statement, QueryRequest request, RunningQuery running, boolean readLater) {
         // A delete goes to all nodes, so what it checks is not that of one.
         QueryRequest reading =
                 statement instanceof DeletingStatement ? request.ofCluster() : request;
@@ -131,17 +147,18 @@ public final class StatementExecutor implements Statements {
         context.checkCancelled();
         ImageCatalog catalog = new ImageCatalog(cluster, request.access());
         return new ShardedAnswer(
-                answer(statement, context, catalog, readings), readings, context.room());
+                answer(statement, context, catalog, readings, readLater), readings, context.room());
     }
 
     private QueryResult answer(
             Statement statement,
             QueryContext context,
             MetadataCatalog catalog,
-            ShardReadings readings) {
+            ShardReadings readings,
+            boolean readLater) {
         ShardCatalog sources = shards.readBy(readings);
         if (statement instanceof SelectStatement select) {
-            return select(select, context, sources);
+            return select(select, context, sources, readLater);
         }
         if (statement instanceof ExplainStatement explain) {
             return explain.analyze()
@@ -203,9 +220,12 @@ public final class StatementExecutor implements Statements {
         throw new QueryException("not supported by this version of AnnealDB: " + statement);
     }
 
-    private QueryResult select(SelectStatement select, QueryContext context, ShardCatalog sources) {
+    private QueryResult select(
+            SelectStatement select, QueryContext context, ShardCatalog sources, boolean readLater) {
         SystemSources.refuse(select.sources());
-        QueryResult answer = new SelectExecutor(sources).execute(select, context);
+        SelectExecutor executor = new SelectExecutor(sources);
+        QueryResult answer =
+                readLater ? executor.prepare(select, context) : executor.execute(select, context);
         if (select.into() == null) {
             return answer;
         }

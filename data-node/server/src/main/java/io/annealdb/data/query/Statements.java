@@ -14,6 +14,11 @@ public interface Statements {
      */
     RunningQuery begin(Supplier<String> text, String database);
 
+    /** As {@link #begin}, however many run: for statements that only show queries or end them. */
+    default RunningQuery beginAboutQueries(Supplier<String> text, String database) {
+        return begin(text, database);
+    }
+
     /**
      * Executes a statement, or begins to: a SELECT is computed as its answer is read. The answer
      * must be closed.
@@ -21,4 +26,13 @@ public interface Statements {
      * @throws io.annealdb.query.QueryException if it cannot be executed
      */
     StatementAnswer execute(Statement statement, QueryRequest request, RunningQuery running);
+
+    /**
+     * As {@link #execute}, for an answer that is read after others: it knows which shards are not
+     * whole, but computes and holds no totals until then.
+     */
+    default StatementAnswer prepare(
+            Statement statement, QueryRequest request, RunningQuery running) {
+        return execute(statement, request, running);
+    }
 }

@@ -215,6 +215,8 @@ class QueryEndpointTest {
                                                             throw new QueryException("gone");
                                                         })))
                                 .iterator());
+        assertThat(body("q", SELECT + "; SHOW DATABASES")).contains("not executed");
+        assertThat(api.executed).containsExactly(SELECT);
         assertThat(body("q", SELECT))
                 .isEqualTo("{\"results\":[{\"statement_id\":0,\"error\":\"gone\"}]}\n");
         assertThat(body("q", SELECT, "chunked", "true", "chunk_size", "2", "epoch", "s"))

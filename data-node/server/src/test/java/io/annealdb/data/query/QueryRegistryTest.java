@@ -120,6 +120,7 @@ class QueryRegistryTest {
                     assertThat(Context.current().isCancelled()).isTrue();
                     return null;
                 });
+        assertThat(query.isEnded()).as("nor does it wait for its client").isTrue();
         assertThatThrownBy(query::check).hasMessage("query-timeout limit exceeded");
     }
 

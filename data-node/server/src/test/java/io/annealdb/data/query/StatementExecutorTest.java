@@ -19,6 +19,7 @@ import io.annealdb.proto.DropUser;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.RetentionPolicySpec;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.grammar.InfluxQl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -265,6 +266,27 @@ class StatementExecutorTest {
         assertThat(cluster.run(statement)).isEmpty();
     }
 
+    @Test
+    void aStatementThatIsReadLaterComputesNoTotalsUntilThen() throws Exception {
+        long week = -1;
+        List<NodeId> owners;
+        do {
+            owners = cluster.group("db", ++week * WEEK);
+        } while (owners.contains(new NodeId(1)));
+        long time = week * WEEK;
+        owners.forEach(owner -> copy(owner).point("m", time, 7));
+        String text = "SELECT sum(v) FROM m WHERE time >= " + time;
+        cluster.run(text);
+        QueryRequest request = new QueryRequest("db", "", ReadMode.CLUSTER, false);
+        try (RunningQuery running = cluster.executor.begin(() -> text, "db");
+                StatementAnswer answer =
+                        cluster.executor.prepare(
+                                InfluxQl.parse(text, Map.of()).get(0), request, running)) {
+            owners.forEach(owner -> copy(owner).point("m", time + 1, 1));
+            assertThat(answer.next().rows().next()).containsExactly(time, 8.0);
+        }
+    }
+
     /** Those that are read next are begun before. */
     @Test
     void scansOfSeveralShardsGoOnAtOtherOwnersAndNoneStaysOpen() throws Exception {
@@ -469,6 +491,9 @@ class StatementExecutorTest {
     void onlySoManyQueriesRunAtOnce() {
         try (RunningQuery one = cluster.executor.begin(() -> "q", "db");
                 RunningQuery two = cluster.executor.begin(() -> "q", "db")) {
+            assertThatThrownBy(() -> cluster.executor.begin(() -> "q", "db"))
+                    .hasMessage("max-concurrent-queries limit exceeded(2, 2)");
+            cluster.executor.beginAboutQueries(() -> "SHOW QUERIES", "").close();
             assertThatThrownBy(() -> cluster.executor.begin(() -> "q", "db"))
                     .hasMessage("max-concurrent-queries limit exceeded(2, 2)");
         }

@@ -117,7 +117,7 @@ final class CallResults {
                         select.ascending(),
                         select::bucket,
                         select.times()::bucketEnd,
-                        context::checkCancelled));
+                        context.holding()));
     }
 
     /**

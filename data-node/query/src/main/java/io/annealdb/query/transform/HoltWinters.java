@@ -1,10 +1,11 @@
 package io.annealdb.query.transform;
 
+import io.annealdb.query.HeldBytes;
+import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Forecasts values by Holt and Winters' damped multiplicative method, its parameters fitted to the
@@ -30,14 +31,18 @@ final class HoltWinters implements Transformation {
     /** Values of a forecast that are made at once. */
     private static final int PORTION = 1_000;
 
+    /** Heap of a {@link Point} in the list. */
+    private static final int POINT_BYTES = 36;
+
     private record Point(long time, double value) {}
 
     private final long horizon;
     private final int season;
     private final boolean withFit;
     private final long interval;
-    private final Runnable checkpoint;
-    private final List<Point> points = new ArrayList<>();
+    private final Holding holding;
+    private final HeldBytes held;
+    private final ArrayList<Point> points = new ArrayList<>();
     private double[] known;
     private Course forecast;
     private long nextTime;
@@ -48,28 +53,37 @@ final class HoltWinters implements Transformation {
      * @param season how many values a season has; below 2 there are no seasons
      * @param withFit whether the fitted values are given too
      * @param interval ns from value to value, positive
-     * @param checkpoint throws if the work is to end
+     * @param holding counts the values until the parameters are fitted
      */
-    HoltWinters(long horizon, long season, boolean withFit, long interval, Runnable checkpoint) {
+    HoltWinters(long horizon, long season, boolean withFit, long interval, Holding holding) {
         this.horizon = horizon;
         this.season = season < 2 ? 0 : (int) Math.min(Integer.MAX_VALUE, season);
         this.withFit = withFit;
         this.interval = interval;
-        this.checkpoint = checkpoint;
+        this.holding = holding;
+        this.held = new HeldBytes(holding);
     }
 
     @Override
     public void add(long time, Object value, Output out) {
         points.add(new Point(time, ((Number) value).doubleValue()));
+        held.are((long) POINT_BYTES * points.size());
     }
 
     /** However far a forecast goes, it is made as it is asked for. */
     @Override
     public boolean end(Output out) {
-        if (forecast == null && !begin()) {
-            return false;
+        if (forecast == null) {
+            boolean begun = begin();
+            points.clear();
+            points.trimToSize();
+            known = null;
+            held.release();
+            if (!begun) {
+                return false;
+            }
         }
-        checkpoint.run();
+        holding.accept(0);
         for (int i = 0; i < PORTION && left > 0; i++) {
             double value = forecast.next();
             if (!Double.isNaN(value)) {
@@ -89,7 +103,7 @@ final class HoltWinters implements Transformation {
         long first = points.get(0).time();
         long last = points.get(points.size() - 1).time();
         long intervals = (rounded(last) - rounded(first)) / interval;
-        if (intervals <= 0) {
+        if (intervals <= 0 || intervals + 1 < season) {
             return false;
         }
         if (season > SEASON_MAX) {
@@ -127,6 +141,8 @@ final class HoltWinters implements Transformation {
                             + QueryLimits.BUCKETS_MAX
                             + ")");
         }
+        long simplex = (SEASONS + season + 1L) * (SEASONS + season);
+        held.are((long) POINT_BYTES * points.size() + Double.BYTES * (count + simplex));
         double[] out = new double[(int) count];
         Arrays.fill(out, Double.NaN);
         long first = rounded(points.get(0).time());
@@ -183,7 +199,7 @@ final class HoltWinters implements Transformation {
     }
 
     private double squaredError(double[] parameters) {
-        checkpoint.run();
+        holding.accept(0);
         Course course = new Course(parameters);
         double sum = 0;
         for (double value : known) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.transform;
 
+import io.annealdb.query.Holding;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -18,14 +19,14 @@ public final class Transformations {
      * @param interval ns of GROUP BY time(), 0 without
      * @param bucket the start of the bucket that a time is in
      * @param bucketEnd the first time behind it
-     * @param checkpoint for those that work for long: throws if the statement is to end
+     * @param holding for those that keep values or work for long
      */
     public record Grouping(
             long interval,
             boolean ascending,
             LongUnaryOperator bucket,
             LongUnaryOperator bucketEnd,
-            Runnable checkpoint) {}
+            Holding holding) {}
 
     /**
      * @param parameters the arguments behind the first: Long, Double or String; durations in ns
@@ -53,7 +54,7 @@ public final class Transformations {
                             (Long) parameters.get(1),
                             function.endsWith("with_fit"),
                             grouping.interval(),
-                            grouping.checkpoint());
+                            grouping.holding());
             default -> HeldIndicator.of(function, parameters);
         };
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,14 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TransformationsTest {
     private static final Transformations.Grouping UNGROUPED =
-            new Transformations.Grouping(0, true, time -> 0, time -> 0, () -> {});
+            new Transformations.Grouping(0, true, time -> 0, time -> 0, Holding.UNBOUNDED);
     private static final Transformations.Grouping BY_TEN =
             new Transformations.Grouping(
                     10,
                     true,
                     time -> Math.floorDiv(time, 10L) * 10,
                     time -> Math.floorDiv(time, 10L) * 10 + 10,
-                    () -> {});
+                    Holding.UNBOUNDED);
 
     private record Result(long time, Object value) {}
 
@@ -107,7 +108,7 @@ class TransformationsTest {
                         true,
                         time -> Math.floorDiv(time, 15L) * 15,
                         time -> Math.floorDiv(time, 15L) * 15 + 15,
-                        () -> {});
+                        Holding.UNBOUNDED);
         assertThat(results("integral", List.of(1L), byFifteen, 0, 10, 20, 30))
                 .containsExactly(new Result(0, 112.5), new Result(15, 337.5));
     }
@@ -182,7 +183,7 @@ class TransformationsTest {
                         true,
                         BY_TEN.bucket(),
                         BY_TEN.bucketEnd(),
-                        () -> {
+                        bytes -> {
                             throw new QueryException("killed");
                         });
         assertThatThrownBy(() -> results("holt_winters", List.of(1L, 2_000L), ended, values))
@@ -193,5 +194,35 @@ class TransformationsTest {
         farApart.add(Long.MAX_VALUE / 2, 1.0, (time, value) -> {});
         assertThatThrownBy(() -> farApart.end((time, value) -> {}))
                 .hasMessageStartingWith("max-select-buckets limit exceeded: (");
+    }
+
+    @Test
+    void aForecastCountsItsValuesUntilItIsFitted() {
+        List<Long> held = new ArrayList<>(List.of(0L));
+        Holding holding =
+                bytes -> {
+                    if (bytes != 0) {
+                        held.add(held.get(held.size() - 1) + bytes);
+                    }
+                };
+        Transformations.Grouping counted =
+                new Transformations.Grouping(
+                        10, true, BY_TEN.bucket(), BY_TEN.bucketEnd(), holding);
+        double[] values = new double[4_000];
+        Arrays.fill(values, 1);
+        assertThat(results("holt_winters", List.of(1L, 0L), counted, values)).hasSize(1);
+        assertThat(held).anyMatch(bytes -> bytes > 100_000).endsWith(0L);
+    }
+
+    @Test
+    void manyValuesOfFewerBucketsThanASeasonGiveNoForecast() {
+        Transformation forecast =
+                Transformations.of("holt_winters", List.of(3L, 4L), false, BY_TEN);
+        List<Object> out = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            forecast.add(i / 5 * 10, (double) i, (time, value) -> out.add(value));
+        }
+        assertThat(forecast.end((time, value) -> out.add(value))).isFalse();
+        assertThat(out).isEmpty();
     }
 }

@@ -44,13 +44,13 @@ groups:
           summary: "The disk of {{ $labels.instance }} does not answer, or fails"
           description: "anneal status names the file and the error; journalctl -k on that machine has what the kernel says. Other nodes do its work meanwhile. It goes on by itself once the disk works; if that is lost: anneal node replace, or anneal meta remove."
       - alert: AnnealWritesFail
-        expr: rate(write_error_total[5m]) / rate(write_req_total[5m]) > 0.01
+        expr: rate(http_write_failures_total[5m]) / rate(http_write_requests_total[5m]) > 0.01 or rate(write_error_total[5m]) / rate(write_req_total[5m]) > 0.01
         for: 5m
         labels:
           severity: page
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value | humanizePercentage }} of the writes"
-          description: "anneal status says whether owners are away or read-only. If it finds nothing, clients may name a database that is not there: journalctl -u anneal-data, and the answers that the clients get."
+          description: "anneal status says whether owners are away or read-only. If it finds nothing, the node may be overloaded, or clients may have a wrong password or name a database that is not there: journalctl -u anneal-data, and the answers that the clients get."
       - alert: AnnealWritesTimeOut
         expr: rate(write_timeouts_total[5m]) > 0
         for: 10m

@@ -237,7 +237,8 @@ public final class HttpServer implements AutoCloseable {
                                             bodies,
                                             parsed,
                                             metrics);
-                            return forUsers.apply(line.before(endpoint));
+                            return new CountedWrites(
+                                    forUsers.apply(line.before(endpoint)), metrics);
                         };
         Endpoint ping = forPings.apply(new PingEndpoint(version));
         Router router = new Router(version, new RequestIds(clock, nodeNumber));

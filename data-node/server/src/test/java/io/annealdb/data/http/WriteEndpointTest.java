@@ -3,6 +3,7 @@ package io.annealdb.data.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.codahale.metrics.Counter;
 import com.google.common.primitives.Bytes;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.WriteOutcome;
@@ -203,6 +204,19 @@ class WriteEndpointTest {
     void anUnknownPolicyIsA500() {
         api.outcome = new WriteOutcome.PolicyNotFound("x");
         assertRefused(api.post("/write?db=db&rp=x", "m v=1"), 500, "retention policy not found: x");
+    }
+
+    @Test
+    void writesThatReachNoOwnerCountAsFailures() {
+        Counter requests = api.metrics.counter("http.write.requests");
+        Counter failures = api.metrics.counter("http.write.failures");
+        long requestsBefore = requests.getCount();
+        long failuresBefore = failures.getCount();
+        api.post("/write?db=db", "m v=1");
+        api.post("/write?db=db", "m v=1\nno line");
+        api.post("/write?db=unknown", "m v=1");
+        assertThat(requests.getCount() - requestsBefore).isEqualTo(3);
+        assertThat(failures.getCount() - failuresBefore).isEqualTo(1);
     }
 
     @Test

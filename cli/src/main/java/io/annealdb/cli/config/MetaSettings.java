@@ -45,8 +45,8 @@ public final class MetaSettings {
                             "bind-address",
                             ValueKind.LISTEN,
                             ":" + OPERATOR_PORT,
-                            "Where operators and data nodes call this node. This, raft-bind-address"
-                                    + " and peers open the node: without any of them it listens on"
+                            "Where operators and data nodes call this node. This, raft-bind-address,"
+                                    + " http-bind-address and peers open the node: without any of them it listens on"
                                     + " 127.0.0.1 alone."),
                     new ConfigKey(
                             "meta",
@@ -61,7 +61,7 @@ public final class MetaSettings {
                             "",
                             "Where /metrics is served to Prometheus, and /ping and /health to"
                                     + " whoever watches the node, such as \":8092\"; without it"
-                                    + " nowhere."),
+                                    + " nowhere. It opens the node: see bind-address."),
                     new ConfigKey(
                             "meta",
                             "peers",

@@ -11,6 +11,7 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.annealdb.cli.context.CommandFailure;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,8 @@ public final class NodeLogs {
             LoggerContext context, Path file, LogFormat format, String node) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
+            // Logback would log nothing, and not say why.
+            new FileOutputStream(file.toFile(), true).close();
         } catch (IOException e) {
             throw CommandFailure.failed(
                     "the log " + file + " cannot be written: " + e.getMessage() + ".");

@@ -1,6 +1,7 @@
 package io.annealdb.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -39,6 +40,12 @@ class HangupTest {
         logger.info("after");
         assertThat(Files.readString(rotated)).contains("before", "meanwhile");
         assertThat(Files.readString(log)).contains("SIGHUP", "after");
+    }
+
+    @Test
+    void aLogThatCannotBeWrittenEndsTheStart() {
+        assertThatThrownBy(() -> NodeLogs.toFile(dir, LogFormat.text, "data-1"))
+                .hasMessageContaining(dir + " cannot be written");
     }
 
     @AfterEach

@@ -46,6 +46,22 @@ public final class ConfigValues {
         return new ConfigValues(keys, new HashMap<>(given));
     }
 
+    /** The same, but that a count, duration or size of 0 at these keys counts as not given. */
+    public ConfigValues withDefaultsForZero(List<String> paths) {
+        Map<String, String> left = new HashMap<>(given);
+        paths.stream().filter(this::isZero).forEach(left::remove);
+        return new ConfigValues(keys, left);
+    }
+
+    private boolean isZero(String path) {
+        return switch (keys.get(path).kind()) {
+            case COUNT -> count(path) == 0;
+            case DURATION -> duration(path).isZero();
+            case BYTES, HEAP_BYTES -> heapBytes(path) == 0;
+            default -> false;
+        };
+    }
+
     private static String suggestion(String path, List<ConfigKey> known) {
         return known.stream()
                 .min(Comparator.comparingInt(key -> distance(path, key)))

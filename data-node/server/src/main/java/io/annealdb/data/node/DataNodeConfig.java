@@ -53,6 +53,16 @@ public record DataNodeConfig(
                     "http.bind-address",
                     "gossip.bind-address");
 
+    /** Beside keys where 0 means "no limit", these would stop writes or spin with it. */
+    private static final List<String> NEVER_ZERO =
+            List.of(
+                    "data.cache-max-memory-size",
+                    "cluster.write-timeout",
+                    "cluster.max-writes-pending",
+                    "hinted-handoff.max-age",
+                    "hinted-handoff.retry-interval",
+                    "hinted-handoff.retry-max-interval");
+
     /**
      * @param name by which meta knows the node; the host's name if none is set
      * @param zone owners of a shard are spread over zones; may be empty
@@ -185,13 +195,14 @@ public record DataNodeConfig(
      * @throws ConfigException if a key or a value is wrong
      */
     public static DataNodeConfig of(Map<String, String> given) {
-        ConfigValues values = ConfigValues.of(DataNodeKeys.ALL, given);
+        ConfigValues values =
+                ConfigValues.of(DataNodeKeys.ALL, given).withDefaultsForZero(NEVER_ZERO);
         return new DataNodeConfig(
                 new Node(
                         values.text("node.name"),
                         values.text("node.zone"),
                         values.address("node.rpc-bind-address"),
-                        values.text("node.rpc-advertise-address"),
+                        rpcAdvertise(values),
                         Math.toIntExact(values.count("node.short-call-port")),
                         values.text("node.http-advertise-address")),
                 new Data(
@@ -249,9 +260,35 @@ public record DataNodeConfig(
                 continuous(values),
                 subscriber(values),
                 monitor(values),
-                values.texts("meta.servers"),
+                metaServers(values),
                 TlsKeys.of(values),
                 ListenDefault.namesOthers(OWN_ADDRESSES.stream().map(values::given).toList()));
+    }
+
+    private static String rpcAdvertise(ConfigValues values) {
+        String address = values.text("node.rpc-advertise-address");
+        if (!address.isEmpty() && !hasPort(address)) {
+            throw new ConfigException(
+                    "node.rpc-advertise-address = \""
+                            + address
+                            + "\": expected host:port, such as db-1:8088.");
+        }
+        return address;
+    }
+
+    private static List<String> metaServers(ConfigValues values) {
+        List<String> servers = values.texts("meta.servers");
+        if (!servers.isEmpty() && servers.stream().noneMatch(DataNodeConfig::hasPort)) {
+            throw new ConfigException(
+                    "meta.servers = "
+                            + servers
+                            + ": expected host:port for each, such as meta-1:8091.");
+        }
+        return servers;
+    }
+
+    private static boolean hasPort(String address) {
+        return address.matches(".*:\\d+");
     }
 
     private static Optional<ServerCertificate> certificate(ConfigValues values) {

@@ -30,7 +30,7 @@ public final class DataNodeKeys {
                             ValueKind.LISTEN,
                             ":8088",
                             "Where peers and meta nodes call this node. This, the other"
-                                    + " bind-address keys and rpc-advertise-address open the node:"
+                                    + " bind-address and advertise-address keys open the node:"
                                     + " without any of them it listens on 127.0.0.1 alone."),
                     key(
                             "node",
@@ -66,7 +66,7 @@ public final class DataNodeKeys {
                             ValueKind.HEAP_BYTES,
                             "25%",
                             "Heap for rows that are not in block files yet, and their series, a"
-                                    + " size or a share; flushes begin at half of it at the latest."),
+                                    + " size or a share; flushes begin at half of it at the latest. 0: the default."),
                     key(
                             "data",
                             "wal-fsync-delay",
@@ -201,7 +201,7 @@ public final class DataNodeKeys {
                             "write-timeout",
                             ValueKind.DURATION,
                             "10s",
-                            "How long a write waits for its owners."),
+                            "How long a write waits for its owners. 0: the default."),
                     key(
                             "cluster",
                             "query-timeout",
@@ -232,7 +232,7 @@ public final class DataNodeKeys {
                             "max-writes-pending",
                             ValueKind.COUNT,
                             "1024",
-                            "Writes that may wait for one peer; more are hinted at once."),
+                            "Writes that may wait for one peer; more are hinted at once. 0: the default."),
                     key(
                             "cluster",
                             "max-concurrent-queries",
@@ -283,19 +283,19 @@ public final class DataNodeKeys {
                             "max-age",
                             ValueKind.DURATION,
                             "168h",
-                            "Hints older than this become debts."),
+                            "Hints older than this become debts. 0: the default."),
                     key(
                             "hinted-handoff",
                             "retry-interval",
                             ValueKind.DURATION,
                             "1s",
-                            "First pause before a peer is tried again; it doubles."),
+                            "First pause before a peer is tried again; it doubles. 0: the default."),
                     key(
                             "hinted-handoff",
                             "retry-max-interval",
                             ValueKind.DURATION,
                             "60s",
-                            "Longest pause before a peer is tried again."),
+                            "Longest pause before a peer is tried again. 0: the default."),
                     key(
                             "hinted-handoff",
                             "retry-rate-limit",

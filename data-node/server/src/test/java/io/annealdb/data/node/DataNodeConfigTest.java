@@ -89,6 +89,29 @@ class DataNodeConfigTest {
     }
 
     @Test
+    void zeroIsTheDefaultWhereItWouldStopTheNode() {
+        DataNodeConfig zeros =
+                DataNodeConfig.of(
+                        Map.of(
+                                "data.cache-max-memory-size", "0",
+                                "cluster.write-timeout", "0s",
+                                "cluster.max-writes-pending", "0",
+                                "hinted-handoff.max-age", "0",
+                                "hinted-handoff.retry-interval", "0",
+                                "hinted-handoff.retry-max-interval", "0"));
+        assertThat(zeros).isEqualTo(DataNodeConfig.defaults());
+    }
+
+    @Test
+    void anAddressWithoutAPortIsRefused() {
+        for (String key : List.of("node.rpc-advertise-address", "meta.servers")) {
+            assertThatThrownBy(() -> DataNodeConfig.of(Map.of(key, "host-1")))
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContainingAll(key, "host-1", "expected host:port");
+        }
+    }
+
+    @Test
     void aWrongValueIsToldWhatWasExpected() {
         assertThatThrownBy(() -> DataNodeConfig.of(Map.of("cluster.write-timeout", "10")))
                 .isInstanceOf(ConfigException.class)

@@ -1,6 +1,7 @@
 package io.annealdb.cli.node;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.annealdb.cli.connect.HostPort;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -21,11 +24,19 @@ import java.util.function.BooleanSupplier;
  */
 final class MetaHttp implements Closeable {
     private static final int NO_BODY = -1;
+    private static final int THREADS = 8;
+
+    /** For a request to arrive, and for its reply to leave; the JDK would wait for ever. */
+    private static final String EXCHANGE_SECONDS_MAX = "10";
 
     private final HttpServer server;
 
-    private MetaHttp(HttpServer server) {
+    /** Without them one client that stalls would keep the server from all others. */
+    private final ExecutorService threads;
+
+    private MetaHttp(HttpServer server, ExecutorService threads) {
         this.server = server;
+        this.threads = threads;
     }
 
     /**
@@ -36,6 +47,8 @@ final class MetaHttp implements Closeable {
     static MetaHttp start(String address, MetricRegistry metrics, BooleanSupplier isLed)
             throws IOException {
         PrometheusText text = new PrometheusText(metrics);
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", EXCHANGE_SECONDS_MAX);
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", EXCHANGE_SECONDS_MAX);
         HttpServer server;
         try {
             server = HttpServer.create(bind(address), 0);
@@ -54,8 +67,16 @@ final class MetaHttp implements Closeable {
         String version = ServerVersion.influx();
         server.createContext(
                 "/health", exchange -> health(exchange, version, isLed.getAsBoolean()));
+        ExecutorService threads =
+                Executors.newFixedThreadPool(
+                        THREADS,
+                        new ThreadFactoryBuilder()
+                                .setNameFormat("meta-http-%d")
+                                .setDaemon(true)
+                                .build());
+        server.setExecutor(threads);
         server.start();
-        return new MetaHttp(server);
+        return new MetaHttp(server, threads);
     }
 
     private static InetSocketAddress bind(String address) {
@@ -104,5 +125,6 @@ final class MetaHttp implements Closeable {
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdown();
     }
 }

@@ -15,10 +15,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,6 +137,18 @@ class MonitoringTest {
         HttpResponse<String> health = get(metaHttp + "/health");
         assertThat(health.statusCode()).isEqualTo(200);
         assertThat(health.body()).contains("\"status\":\"pass\"");
+    }
+
+    @Test
+    void aClientThatStallsKeepsNobodyFromAMetaNode() throws Exception {
+        URI address = URI.create("http://" + metaHttp);
+        try (Socket stalled = new Socket(address.getHost(), address.getPort())) {
+            stalled.getOutputStream().write("GET /pi".getBytes(StandardCharsets.US_ASCII));
+            assertThat(get(metaHttp + "/ping").statusCode()).isEqualTo(204);
+            stalled.getOutputStream()
+                    .write("ng HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(stalled.getInputStream().readNBytes(12)).asString().endsWith("204");
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.annealdb.storage.disk.FileDirectory;
 import io.annealdb.storage.engine.ShardList;
 import io.annealdb.storage.inspect.Inspection;
 import io.annealdb.storage.inspect.Inspector;
+import io.annealdb.storage.shard.state.Manifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,15 +73,15 @@ final class InspectCommand implements Callable<Integer> {
                 target + " cannot be read: " + e + ". Look as the user that runs the node.");
     }
 
-    /** The data folder that a path lies in; its parent if there is none above it. */
+    /** The data folder that a path lies in; without one, the parent of a file or of a shard. */
     private static Path dataFolderOf(Path target) {
         for (Path above = target; above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(ShardList.NAME))) {
                 return above;
             }
         }
-        return Files.isDirectory(target) || target.getParent() == null
-                ? target
-                : target.getParent();
+        boolean holdsMore =
+                Files.isDirectory(target) && !Files.isRegularFile(target.resolve(Manifest.NAME));
+        return holdsMore || target.getParent() == null ? target : target.getParent();
     }
 }

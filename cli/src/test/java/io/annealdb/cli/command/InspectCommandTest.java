@@ -112,4 +112,15 @@ class InspectCommandTest {
             assertThat(run.err()).contains(path.toString());
         }
     }
+
+    @Test
+    void aShardThatWasCopiedElsewhereIsWhole(@TempDir Path elsewhere) throws IOException {
+        Path copy = Files.createDirectory(elsewhere.resolve("7"));
+        try (Stream<Path> files = Files.list(shard)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        assertThat(inspect(copy).exitCode()).isZero();
+    }
 }

@@ -58,6 +58,13 @@ public final class ShardList implements Closeable {
         }
     }
 
+    /**
+     * @param journalFrom as {@link ShardList#journalFrom()}
+     */
+    public record Contents(List<Entry> shards, long journalFrom) {
+        public static final Contents NONE = new Contents(List.of(), 0);
+    }
+
     private final Directory root;
     private final Map<ShardId, Entry> entries = new TreeMap<>();
     private long journalFrom;
@@ -129,14 +136,14 @@ public final class ShardList implements Closeable {
      *
      * @throws DamagedException if a record makes no sense
      */
-    public static List<Entry> read(Directory root) throws IOException {
+    public static Contents read(Directory root) throws IOException {
         ShardList list = new ShardList(root);
         RecordScan.scan(
                 root,
                 NAME,
                 LogFormat.SHARD_LIST,
                 (kind, payload, position) -> list.take(kind, payload));
-        return list.entries();
+        return new Contents(list.entries(), list.journalFrom);
     }
 
     static ShardList create(Directory root) throws IOException {

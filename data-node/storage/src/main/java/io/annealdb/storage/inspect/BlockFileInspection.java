@@ -100,6 +100,7 @@ final class BlockFileInspection {
                 "measurements",
                 measurements.entrySet().stream()
                         .map(BlockFileInspection::fields)
+                        .map(String::intern) // thousands of files say the same
                         .sorted()
                         .toList());
     }

@@ -2,6 +2,7 @@ package io.annealdb.storage.inspect;
 
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.block.BadBlock;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,16 @@ final class Findings {
 
     void damaged(String what) {
         damage.add(new FileReport.Damage(what, Optional.empty()));
+    }
+
+    /**
+     * @throws IOException the failure itself, if it says nothing against the file's bytes
+     */
+    void unreadable(IOException failure) throws IOException {
+        Inspector.requireBadRead(failure);
+        if (damage.isEmpty()) {
+            damaged("it cannot be read: " + failure.getMessage());
+        }
     }
 
     /** A later version wrote it: nobody can say here whether it is whole. */

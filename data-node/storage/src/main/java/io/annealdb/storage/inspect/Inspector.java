@@ -5,7 +5,9 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.engine.ShardList;
+import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordScan;
+import io.annealdb.storage.log.ShardLog;
 import io.annealdb.storage.shard.ShardFolders;
 import io.annealdb.storage.shard.state.Manifest;
 import java.io.FileNotFoundException;
@@ -13,11 +15,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Looks at what lies at a path: a file, a shard, a database's index, or a whole data folder. It
@@ -30,6 +37,12 @@ public final class Inspector {
 
     /** All formats begin with a magic of 4 bytes and a version. */
     private static final int HEAD_BYTES = 5;
+
+    /** Folders of a data folder in which names are those of databases and policies. */
+    private static final Pattern OF_USERS_NAMES = Pattern.compile("(data|wal)(/[^/]+)?|series");
+
+    /** By the folder of a shard; read again only for a folder that is not in it. */
+    private final Map<String, Optional<GridGeometry>> grids = new HashMap<>();
 
     private final Directory root;
     private final BlockFileInspection blocks;
@@ -63,6 +76,12 @@ public final class Inspector {
         return new Inspection(found);
     }
 
+    /** One block file of a shard that no list names, as of a backup. */
+    public Inspection inspect(String path, GridGeometry grid) throws IOException {
+        grids.put(folderOf(path), Optional.of(grid));
+        return inspect(path);
+    }
+
     /** The other folder of a shard, if this is one. */
     static Optional<String> counterpart(String path, String from, String to) {
         return path.startsWith(from) && path.split("/").length == 4
@@ -73,12 +92,14 @@ public final class Inspector {
     private void walk(String folder, List<FileReport> found) {
         try {
             List<String> names = root.list(folder);
-            if (new ShardFolderInspection(this, root).inspect(folder, names, found)) {
+            boolean ofUsers =
+                    OF_USERS_NAMES.matcher(folder).matches() && root.exists(ShardList.NAME);
+            if (!ofUsers && new ShardFolderInspection(this, root).inspect(folder, names, found)) {
                 return;
             }
             for (String name : names) {
                 String path = join(folder, name);
-                if (LEFT_OUT.contains(name) || name.endsWith(".tmp")) {
+                if (!ofUsers && (LEFT_OUT.contains(name) || name.endsWith(".tmp"))) {
                     continue;
                 }
                 if (root.list(path).isEmpty()) {
@@ -87,19 +108,19 @@ public final class Inspector {
                     walk(path, found);
                 }
             }
-            lostShards(folder, names).forEach(found::add);
+            if (folder.isEmpty() && names.contains(ShardList.NAME)) {
+                found.addAll(lostShards());
+                lostJournal().ifPresent(found::add);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Shards that the list of a data folder names and whose folder is gone. */
-    private List<FileReport> lostShards(String folder, List<String> names) throws IOException {
+    private List<FileReport> lostShards() throws IOException {
         List<FileReport> lost = new ArrayList<>();
-        if (!folder.isEmpty() || !names.contains(ShardList.NAME)) {
-            return lost;
-        }
-        for (ShardList.Entry entry : held()) {
+        for (ShardList.Entry entry : listed().shards()) {
             String path = ShardFolders.dataFolder(entry.spec()) + "/" + Manifest.NAME;
             if (entry.hasFolders() && root.list(ShardFolders.dataFolder(entry.spec())).isEmpty()) {
                 Findings findings = new Findings(path, FileKind.MANIFEST);
@@ -110,20 +131,46 @@ public final class Inspector {
         return lost;
     }
 
-    private List<ShardList.Entry> held() throws IOException {
+    /** Segments of the journal that the list of shards counts on, and that are not there. */
+    private Optional<FileReport> lostJournal() throws IOException {
+        long first = listed().journalFrom();
+        OptionalLong gone =
+                first == 0 ? OptionalLong.empty() : ShardLog.firstGone(root, Journal.FOLDER, first);
+        if (gone.isEmpty() || listed().journalFrom() != first) { // a running node has moved on
+            return Optional.empty();
+        }
+        Findings findings = new Findings(Journal.FOLDER, FileKind.JOURNAL);
+        findings.damaged(
+                "segment " + gone.getAsLong() + " is gone, with rows that may be in no other file");
+        return Optional.of(findings.report());
+    }
+
+    private ShardList.Contents listed() throws IOException {
         try {
             return ShardList.read(root);
         } catch (DamagedException | TooNewException | NoSuchFileException e) {
-            return List.of(); // said where the file itself is looked at
+            return ShardList.Contents.NONE; // said where the file itself is looked at
+        } catch (IOException e) {
+            requireBadRead(e);
+            return ShardList.Contents.NONE;
         }
     }
 
-    Optional<GridGeometry> gridOf(String folder) throws IOException {
-        return held().stream()
-                .map(ShardList.Entry::spec)
-                .filter(spec -> ShardFolders.dataFolder(spec).equals(folder))
-                .map(spec -> spec.grid())
-                .findFirst();
+    private Optional<GridGeometry> gridOf(String folder) throws IOException {
+        if (!grids.containsKey(folder)) {
+            grids.put(folder, Optional.empty());
+            for (ShardList.Entry entry : listed().shards()) {
+                grids.put(ShardFolders.dataFolder(entry.spec()), Optional.of(entry.spec().grid()));
+            }
+        }
+        return grids.get(folder);
+    }
+
+    /** A bad sector is damage of one file; that one is gone, or may not be opened, is thrown on. */
+    static void requireBadRead(IOException failure) throws IOException {
+        if (failure instanceof FileSystemException || failure instanceof FileNotFoundException) {
+            throw failure;
+        }
     }
 
     /** Empty if it is none of ours, or gone. */
@@ -143,11 +190,8 @@ public final class Inspector {
 
     /** As a part of a larger look, which tells more of the same file. */
     void inspect(String path, FileKind kind, Findings findings) throws IOException {
-        try (Directory.ReadFile file = root.open(path)) {
-            findings.bytes(file.size());
-            findings.version(version(file, kind));
-        }
         try {
+            readHead(path, kind, findings);
             switch (kind.frame) {
                 case BLOCKS -> blocks.inspect(path, gridOf(folderOf(path)), findings);
                 case SERIES -> new SeriesFileInspection(root).inspect(path, findings);
@@ -161,20 +205,28 @@ public final class Inspector {
             findings.tooNew(e);
         } catch (UncheckedIOException e) {
             findings.damaged("it cannot be read: " + e.getCause().getMessage());
+        } catch (IOException e) {
+            findings.unreadable(e);
         }
     }
 
-    /** A segment of a shard's log; empty if a later version wrote it. */
+    /** A segment of a shard's log; empty if a later version wrote it, or it cannot be read. */
     Optional<RecordScan> inspectSegment(String path, Findings findings) throws IOException {
-        try (Directory.ReadFile file = root.open(path)) {
-            findings.bytes(file.size());
-            findings.version(version(file, FileKind.SHARD_LOG));
-        }
         try {
+            readHead(path, FileKind.SHARD_LOG, findings);
             return Optional.of(logs.inspect(path, FileKind.SHARD_LOG, findings));
         } catch (TooNewException e) {
             findings.tooNew(e);
-            return Optional.empty();
+        } catch (IOException e) {
+            findings.unreadable(e);
+        }
+        return Optional.empty();
+    }
+
+    private void readHead(String path, FileKind kind, Findings findings) throws IOException {
+        try (Directory.ReadFile file = root.open(path)) {
+            findings.bytes(file.size());
+            findings.version(version(file, kind));
         }
     }
 
@@ -194,6 +246,8 @@ public final class Inspector {
             if (file.size() >= 4) {
                 file.read(0, ByteBuffer.wrap(magic));
             }
+        } catch (IOException e) {
+            requireBadRead(e); // it is known by its name then
         }
         return FileKind.of(
                 path.substring(path.lastIndexOf('/') + 1),

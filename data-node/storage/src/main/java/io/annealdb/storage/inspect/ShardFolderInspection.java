@@ -31,11 +31,14 @@ final class ShardFolderInspection {
         this.root = root;
     }
 
-    /** False if it is no folder of a shard. */
+    /** False if it is no folder of a shard, as that of the files of backups. */
     boolean inspect(String folder, List<String> names, List<FileReport> found) throws IOException {
         boolean files =
                 names.contains(Manifest.NAME)
-                        || names.stream().anyMatch(name -> name.endsWith(".block"));
+                        || names.stream().anyMatch(name -> name.endsWith(".block"))
+                                && (Inspector.counterpart(folder, "data/", "wal/").isPresent()
+                                        || names.stream()
+                                                .anyMatch(name -> name.startsWith(DeleteLog.NAME)));
         boolean segments = names.stream().anyMatch(name -> number(name) >= 0);
         if (!files && !segments) {
             return false;
@@ -61,6 +64,9 @@ final class ShardFolderInspection {
                 | TooNewException
                 | NoSuchFileException
                 | FileNotFoundException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            Inspector.requireBadRead(e);
             return Optional.empty();
         }
     }
@@ -146,6 +152,8 @@ final class ShardFolderInspection {
             }
         } catch (NoSuchFileException | FileNotFoundException e) {
             findings.damaged("the manifest names it, but it is gone");
+        } catch (IOException e) {
+            findings.unreadable(e);
         }
         return findings.report();
     }

@@ -212,6 +212,19 @@ public final class ShardLog implements Closeable {
         return numbers(directory, folder).anyMatch(number -> number >= first);
     }
 
+    /** The first segment from that one on that is missing before the last, or with all after it. */
+    public static OptionalLong firstGone(Directory directory, String folder, long first)
+            throws IOException {
+        long expected = first;
+        for (long number :
+                numbers(directory, folder).filter(each -> each >= first).sorted().toArray()) {
+            if (number != expected++) {
+                return OptionalLong.of(expected - 1);
+            }
+        }
+        return expected == first ? OptionalLong.of(first) : OptionalLong.empty();
+    }
+
     /** The number of the oldest segment in a folder; empty if there is none. */
     public static OptionalLong oldestSegment(Directory directory, String folder)
             throws IOException {

@@ -163,7 +163,7 @@ class ManyShardsTest {
         try (Directory.ReadFile file = disk.open(ShardList.NAME)) {
             assertThat(file.size()).isLessThan(60_000);
         }
-        assertThat(ShardList.read(disk)).hasSize(1);
+        assertThat(ShardList.read(disk).shards()).hasSize(1);
     }
 
     @Test
@@ -356,5 +356,21 @@ class ManyShardsTest {
                 .singleElement()
                 .isEqualTo(delete)
                 .isSameAs(one.deletes().get(0));
+    }
+
+    @Test
+    void aShardThatIsOpenedAgainKnowsWhenItWasWrittenTo() throws IOException {
+        LocalEngine engine =
+                LocalEngine.open(
+                        OPTIONS,
+                        disk,
+                        () -> Instant.ofEpochMilli(7_000),
+                        scheduler,
+                        new MetricRegistry());
+        HeldShard shard = (HeldShard) engine.openOrCreate(TestEngine.SPEC);
+        shard.store(rows.mixed(3));
+        shard.flush();
+        assertThat(shard.rest()).isTrue();
+        assertThat(TestEngine.opened(shard).lastWriteMillis()).isEqualTo(7_000);
     }
 }

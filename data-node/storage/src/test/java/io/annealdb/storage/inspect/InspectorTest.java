@@ -3,7 +3,10 @@ package io.annealdb.storage.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.block.BadBlock;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.ChecksummedFile;
@@ -14,6 +17,7 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -260,5 +264,67 @@ class InspectorTest {
         FileReport file = only(inspect(fixture.disk, path));
         assertThat(file.damage().get(0).what()).contains("format version 9");
         assertThat(file.advice()).contains("newer AnnealDB");
+    }
+
+    @Test
+    void aBadSectorIsDamageOfItsFileAlone() throws IOException {
+        Fixture fixture = filled(12);
+        for (FileReport file : inspect(fixture.disk, "").files()) {
+            Directory bad =
+                    HookedDirectory.onEachReadOf(
+                            fixture.disk,
+                            file.path(),
+                            () -> {
+                                throw new IOException("Input/output error");
+                            });
+            assertThat(only(inspect(bad, "")).path()).isEqualTo(file.path());
+        }
+    }
+
+    @Test
+    void aSegmentOfTheJournalThatIsGoneIsSaid() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().manyShards(64 << 10, 10).build());
+        fixture.store(3);
+        assertThat(damage(inspect(fixture.disk, ""))).isEmpty();
+        fixture.disk.remove("journal");
+        assertThat(only(inspect(fixture.disk, "")).path()).isEqualTo("journal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incoming", "a.tmp", "manifest", "a.block"})
+    void databasesAndPoliciesAreLookedAtWhateverTheirNames(String name) throws IOException {
+        Fixture fixture = new Fixture(1);
+        Shard shard =
+                fixture.engine.openOrCreate(
+                        new ShardSpec(new ShardId(8), name, name, TestEngine.GRID));
+        shard.store(fixture.rows.mixed(20));
+        shard.flush();
+        assertThat(inspect(fixture.disk, "").files())
+                .allMatch(FileReport::whole)
+                .anyMatch(file -> file.kind().equals("block file") && file.path().contains("/8/"));
+    }
+
+    @Test
+    void blockFilesOfABackupNeedNoManifest() throws IOException {
+        Fixture fixture = filled(13);
+        fixture.disk.put(
+                "files/0000abcd-77.block", fixture.disk.contentOf(fixture.blockFiles().get(0)));
+        assertThat(inspect(fixture.disk, "files").files())
+                .singleElement()
+                .matches(FileReport::whole);
+    }
+
+    @Test
+    void theListOfShardsIsNotReadForEachFile() throws IOException {
+        Fixture fixture = filled(14);
+        List<Integer> reads = new ArrayList<>();
+        for (int round = 0; round < 2; round++) {
+            int[] count = {0};
+            inspect(HookedDirectory.onEachReadOf(fixture.disk, "shards.log", () -> count[0]++), "");
+            reads.add(count[0]);
+            fixture.store(10);
+            fixture.shard.flush();
+        }
+        assertThat(reads.get(1)).isEqualTo(reads.get(0));
     }
 }

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A directory in front of another, in which something happens in the middle of a call. */
 public final class HookedDirectory {
@@ -92,6 +93,15 @@ public final class HookedDirectory {
 
     /** Tells the path of a file each time bytes of it are read. */
     public static Directory onEachRead(Directory behind, Consumer<String> path) {
+        return beforeReads(behind, read -> () -> path.accept(read));
+    }
+
+    /** Runs before every read of one file. */
+    public static Directory onEachReadOf(Directory behind, String path, Hook hook) {
+        return beforeReads(behind, read -> read.equals(path) ? hook : () -> {});
+    }
+
+    private static Directory beforeReads(Directory behind, Function<String, Hook> ofPath) {
         return proxy(
                 Directory.class,
                 (proxy, method, arguments) -> {
@@ -103,7 +113,7 @@ public final class HookedDirectory {
                             Directory.ReadFile.class,
                             (opened, call, given) -> {
                                 if (call.getName().equals("read")) {
-                                    path.accept((String) arguments[0]);
+                                    ofPath.apply((String) arguments[0]).run();
                                 }
                                 return called(file, call, given);
                             });

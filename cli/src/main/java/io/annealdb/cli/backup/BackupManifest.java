@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ public record BackupManifest(
 
     private static final String FOLDER = "backups";
     private static final String SUFFIX = ".json";
+    private static final byte[] NOTHING = {};
 
     private static final ObjectMapper JSON =
             new ObjectMapper().configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
@@ -76,6 +78,10 @@ public record BackupManifest(
         @JsonIgnore
         public long bytes() {
             return files.stream().mapToLong(StoredFile::bytes).sum();
+        }
+
+        private StoredShard outline() {
+            return new StoredShard(id, database, policy, start, end, files, List.of(), 0, NOTHING);
         }
     }
 
@@ -126,6 +132,24 @@ public record BackupManifest(
         } catch (InvalidProtocolBufferException e) {
             throw new IOException("the metadata of backup " + begun + " cannot be read", e);
         }
+    }
+
+    /**
+     * Without metadata, deletes and roots: which files it has of which shards.
+     *
+     * @param shared shards of other outlines; most are the same from one backup to the next
+     */
+    BackupManifest outline(Map<StoredShard, StoredShard> shared) {
+        List<StoredShard> outlines =
+                shards.stream()
+                        .map(shard -> shared.computeIfAbsent(shard.outline(), first -> first))
+                        .toList();
+        return new BackupManifest(version, cluster, begun, ended, NOTHING, outlines, missing, part);
+    }
+
+    /** All of it, where this is an {@link #outline}. */
+    public BackupManifest complete(BackupStore store) throws IOException {
+        return image == NOTHING ? read(store, path()) : this;
     }
 
     void save(BackupStore store) throws IOException {

@@ -11,18 +11,14 @@ import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.transfer.lines.ReadObserver;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 
 /** Brings the files of a backup into a shard. Damage in a file costs the blocks that it is in. */
 final class RestoredFiles {
-    private static final int READ_BYTES = 1 << 20;
 
     private final BackupStore store;
     private final Shard shard;
@@ -49,10 +45,19 @@ final class RestoredFiles {
                     copy(pinned, intake, found, observer::read);
                 } catch (DamagedException e) {
                     damaged.add(new PinnedFile(file.path(), file.bytes(), (int) found.getValue()));
-                } catch (NoSuchFileException e) {
-                    report(pinned, "it is gone");
+                } catch (StoredFileReader.UnreadableException e) {
+                    report(pinned, "it " + e.getMessage());
                 } catch (IOException e) {
-                    report(pinned, e.getMessage());
+                    throw new IOException(
+                            "%s, %s, cannot be laid into ~/.local/state/anneal: %s. Make room there, and run the command again; it goes on."
+                                    .formatted(
+                                            name,
+                                            Units.bytes(
+                                                    files.stream()
+                                                            .mapToLong(StoredFile::bytes)
+                                                            .sum()),
+                                            e.getMessage()),
+                            e);
                 }
             }
             intake.commit();
@@ -68,12 +73,10 @@ final class RestoredFiles {
 
     private void copy(PinnedFile file, FileIntake intake, CRC32C found, LongConsumer progress)
             throws IOException {
-        try (InputStream in = new CheckedInputStream(store.open(file.name()), found)) {
+        try (StoredFileReader in = new StoredFileReader(store, file.name(), found)) {
             intake.here(List.of(file));
             long at = 0;
-            for (byte[] run = in.readNBytes(READ_BYTES);
-                    run.length > 0;
-                    run = in.readNBytes(READ_BYTES)) {
+            for (byte[] run = in.next(); run.length > 0; run = in.next()) {
                 intake.append(file, at, run);
                 at += run.length;
                 progress.accept(run.length);
@@ -115,7 +118,7 @@ final class RestoredFiles {
                 next.isPresent();
                 next = scrub.fileAfter(next.get().name())) {
             try (FileScrub file = next.get()) {
-                while (file.step(READ_BYTES) > 0) {
+                while (file.step(StoredFileReader.PIECE_BYTES) > 0) {
                     observer.read(0);
                 }
             } catch (DamagedException e) {

@@ -1,9 +1,13 @@
 package io.annealdb.cli.backup;
 
+import com.google.common.collect.Lists;
+import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,16 +16,46 @@ import java.util.function.Predicate;
 /**
  * The backups of a store. A damaged manifest costs its own backup and no other.
  *
- * @param whole the newest last
+ * @param whole the newest last; as {@link BackupManifest#outline}s, since hundreds of manifests of
+ *     thousands of shards fill a heap
  * @param damaged what is wrong with each other manifest, by its path
  */
 public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String> damaged) {
     public static StoredBackups in(BackupStore store) throws IOException {
+        return read(store, BackupManifest.paths(store), backup -> false);
+    }
+
+    /** Those that {@link #newest} chooses among: from the newest whole one of everything on. */
+    public static StoredBackups recentIn(BackupStore store) throws IOException {
+        return read(store, BackupManifest.paths(store), backup -> backup.part().isEmpty());
+    }
+
+    /** The one of that name, or none. */
+    public static StoredBackups namedIn(BackupStore store, String name) throws IOException {
+        List<String> paths =
+                BackupManifest.paths(store).stream()
+                        .filter(BackupManifest.pathOf(name)::equals)
+                        .toList();
+        return read(store, paths, backup -> true);
+    }
+
+    /**
+     * @param paths the newest last
+     * @param oldest after which no older one is wanted
+     */
+    private static StoredBackups read(
+            BackupStore store, List<String> paths, Predicate<BackupManifest> oldest)
+            throws IOException {
         List<BackupManifest> whole = new ArrayList<>();
         SortedMap<String, String> damaged = new TreeMap<>();
-        for (String path : BackupManifest.paths(store)) {
+        Map<StoredShard, StoredShard> shared = new HashMap<>();
+        for (String path : Lists.reverse(paths)) {
             try {
-                whole.add(BackupManifest.read(store, path));
+                BackupManifest backup = BackupManifest.read(store, path);
+                whole.add(backup.outline(shared));
+                if (oldest.test(backup)) {
+                    break;
+                }
             } catch (BackupManifest.DamagedException e) {
                 damaged.put(path, e.getMessage());
             }

@@ -42,11 +42,15 @@ final class BackupOptions {
     }
 
     BackupManifest chosen(RestoreScope wanted) throws IOException {
-        StoredBackups all = StoredBackups.in(store());
+        BackupStore store = store();
+        if (name.isPresent()) {
+            return named(StoredBackups.namedIn(store, name.get()), name.get()).complete(store);
+        }
+        StoredBackups all = StoredBackups.recentIn(store);
         if (all.whole().isEmpty() && all.damaged().isEmpty()) {
             throw CommandFailure.failed("there is no backup in " + place + ".");
         }
-        return name.isPresent() ? named(all, name.get()) : newest(all, wanted);
+        return newest(all, wanted).complete(store);
     }
 
     private BackupManifest named(StoredBackups all, String wanted) {

@@ -49,7 +49,9 @@ class StoredBackupsTest {
             changed[at] ^= (byte) (1 << at % 8);
             Files.write(file, changed);
             if (stored().damaged().isEmpty()) { // in the name of the checksum
-                assertThat(stored().whole().get(0)).usingRecursiveComparison().isEqualTo(manifest);
+                assertThat(stored().whole().get(0).complete(new FolderStore(folder)))
+                        .usingRecursiveComparison()
+                        .isEqualTo(manifest);
             }
         }
     }
@@ -78,5 +80,29 @@ class StoredBackupsTest {
                 .isEqualTo(77);
         assertThat(foreign).exists();
         assertThat(unneeded).doesNotExist();
+    }
+
+    @Test
+    void backupsShareWhatIsTheSameAndOnlyThoseInQuestionAreRead() throws IOException {
+        BackupManifest first = saved(1, "");
+        for (String time : List.of("2026-01-02T00:00:00Z", "2026-01-03T00:00:00Z")) {
+            new BackupManifest(
+                            first.version(),
+                            "c",
+                            time,
+                            time,
+                            first.image(),
+                            first.shards(),
+                            List.of(),
+                            "")
+                    .save(new FolderStore(folder));
+        }
+        List<BackupManifest> all = stored().whole();
+        assertThat(all.get(2).shards().get(0)).isSameAs(all.get(0).shards().get(0));
+        saved(4, "database db");
+        assertThat(StoredBackups.recentIn(new FolderStore(folder)).whole())
+                .extracting(BackupManifest::name)
+                .containsExactly("2026-01-03T00:00:00Z", "2026-01-04T00:00:00Z");
+        assertThat(StoredBackups.namedIn(new FolderStore(folder), first.name()).whole()).hasSize(1);
     }
 }

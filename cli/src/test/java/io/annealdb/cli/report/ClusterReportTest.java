@@ -143,4 +143,38 @@ class ClusterReportTest {
                                     .isEqualTo("anneal repair start --shard " + shard + " --wait");
                         });
     }
+
+    @Test
+    void aNodeThatLivesAndGivesNoStatusIsATrouble() {
+        ReportFixture cluster =
+                new ReportFixture().says(PeerReply.newBuilder()).liveness(3, "alive");
+        for (int node = 1; node <= 2; node++) {
+            cluster.holds(node, ShardHealthProto.WHOLE, 5).liveness(node, "alive");
+        }
+        assertThat(problems(cluster))
+                .singleElement()
+                .asString()
+                .startsWith("data-3 sends heartbeats, but gives no status");
+    }
+
+    @Test
+    void shardsWithoutALivingOwnerAreNamed() {
+        ReportFixture cluster = new ReportFixture().liveness(1, "dead").liveness(2, "dead");
+        assertThat(problems(cluster))
+                .anyMatch(problem -> problem.startsWith("No owner of shard 7 answers"));
+        cluster.holds(3, ShardHealthProto.WHOLE, 5).liveness(3, "alive");
+        assertThat(problems(cluster)).noneMatch(problem -> problem.startsWith("No owner"));
+    }
+
+    @Test
+    void manyLateShardsAreOneTrouble() {
+        ReportFixture cluster = equal().says(PeerReply.newBuilder());
+        for (int shard = 11; shard <= 30; shard++) {
+            cluster.promised(shard, 1);
+        }
+        assertThat(problems(cluster))
+                .singleElement()
+                .asString()
+                .contains("shard 18 and 12 more should be equal by now");
+    }
 }

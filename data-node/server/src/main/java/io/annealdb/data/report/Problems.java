@@ -36,9 +36,13 @@ final class Problems {
         status.metaNodes().forEach(node -> metaNode(node, status, found));
         status.nodes().forEach(node -> node(node, found));
         shards(shards, found);
-        status.boundsMissed().stream()
-                .map(late -> Problem.bad(late + " should be equal by now", "anneal repair list"))
-                .forEach(found::add);
+        withoutLivingOwner(shards, status).ifPresent(found::add);
+        if (!status.boundsMissed().isEmpty()) {
+            found.add(
+                    Problem.bad(
+                            first(status.boundsMissed()) + " should be equal by now",
+                            "anneal repair list"));
+        }
         Set<String> alive =
                 status.nodes().stream()
                         .filter(node -> node.state().equals("alive"))
@@ -141,6 +145,14 @@ final class Problems {
                             "systemctl restart anneal-data"));
         } else if (node.state().equals("suspect")) {
             found.add(Problem.warn(node.name() + " has been silent for a while", "anneal nodes"));
+        } else if (node.version() == null) {
+            found.add(
+                    Problem.warn(
+                            node.name()
+                                    + " sends heartbeats, but gives no status at "
+                                    + node.rpc()
+                                    + ": its copies are unknown. Look at its log, and whether that port is open",
+                            "journalctl -u anneal-data"));
         }
         if (node.trouble() != null) {
             found.add(Problem.bad(named(node)));
@@ -179,6 +191,29 @@ final class Problems {
                             "Fewer owners than the policy wants: " + named(few),
                             "anneal rebalance"));
         }
+    }
+
+    private static Optional<Problem> withoutLivingOwner(
+            List<ClusterReport.Shard> shards, StatusReport status) {
+        Set<String> dead =
+                status.nodes().stream()
+                        .filter(node -> node.state().equals("dead") && node.version() == null)
+                        .map(NodeReport::name)
+                        .collect(Collectors.toSet());
+        List<Long> ids =
+                ids(
+                        shards,
+                        shard ->
+                                shard.shard().owners().stream()
+                                        .allMatch(copy -> dead.contains(copy.node())));
+        return ids.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Problem.bad(
+                                "No owner of "
+                                        + named(ids)
+                                        + " answers: queries are incomplete until one is back",
+                                "anneal shards"));
     }
 
     /** An owner that is away may have a whole one. */
@@ -279,11 +314,12 @@ final class Problems {
     }
 
     private static String named(List<Long> ids) {
-        String first =
-                String.join(", ", ids.stream().limit(NAMED_MAX).map(String::valueOf).toList());
-        int more = ids.size() - NAMED_MAX;
-        return (ids.size() == 1 ? "shard " : "shards ")
-                + first
+        return (ids.size() == 1 ? "shard " : "shards ") + first(ids);
+    }
+
+    private static String first(List<?> all) {
+        int more = all.size() - NAMED_MAX;
+        return all.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class LiveCluster implements ClusterReports {
     private static final Logger LOG = LoggerFactory.getLogger(LiveCluster.class);
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    /** A node waits five seconds for the roots of its shards before it answers without some. */
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(6);
 
     private final NodeId self;
     private final ClusterView cluster;

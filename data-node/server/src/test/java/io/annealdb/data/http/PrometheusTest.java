@@ -254,7 +254,7 @@ class PrometheusTest {
                         "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999"
                                 + " AND job::tag != 'a' AND host::tag =~ /^(?:a|b)$/"
                                 + " AND zone::tag !~ /^(?:c.*)$/ GROUP BY *",
-                        "SELECT value FROM /.*/ WHERE time >= 1000000 AND time <= 2999999"
+                        "SELECT value FROM /^(?:u.)$/ WHERE time >= 1000000 AND time <= 2999999"
                                 + " AND _name =~ /^(?:u.)$/ GROUP BY *");
     }
 

@@ -45,6 +45,7 @@ public final class RemoteRead {
                         time(Operator.GTE, first(selection.getStartMs())),
                         time(Operator.LTE, last(selection.getEndMs())));
         String metric = null;
+        String metrics = ".*"; // so that only those which can match are planned
         for (Matcher matcher : selection.getMatchersList()) {
             boolean named =
                     metric == null
@@ -56,11 +57,17 @@ public final class RemoteRead {
             } else {
                 condition = and(condition, matches(matcher));
             }
+            if (matcher.getLabel().equals(RemoteWrite.METRIC)
+                    && matcher.getKind() == Matcher.Kind.MATCHES) {
+                metrics = whole(matcher.getValue()).pattern();
+            }
         }
         return new SelectStatement(
                 List.of(new SelectStatement.Field(new Expr.VarRef(RemoteWrite.FIELD), null)),
                 null,
-                List.of(new Source.Measurement(null, null, metric, metric == null ? ".*" : null)),
+                List.of(
+                        new Source.Measurement(
+                                null, null, metric, metric == null ? metrics : null)),
                 condition,
                 List.of(new Expr.Wildcard(null)),
                 new Fill.Null(),
@@ -111,7 +118,7 @@ public final class RemoteRead {
     }
 
     /** An expression has to match a whole value. */
-    private static Expr whole(String pattern) {
+    private static Expr.Regex whole(String pattern) {
         try {
             return new Expr.Regex("^(?:" + pattern + ")$");
         } catch (IllegalArgumentException e) {

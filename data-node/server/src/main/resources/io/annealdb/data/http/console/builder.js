@@ -64,14 +64,16 @@ export class Builder {
   #measurements = h('select', { onchange: event => this.#choose(event.target.value) });
   #policySelect = h('select', { onchange: event => {
     this.#policy = event.target.value;
-    this.#make();
+    this.#choose(this.#measurement);
   } });
+  #search = h('input', { type: 'search', placeholder: 'part of a name', autocomplete: 'off', onchange: () => this.#listMeasurements() });
 
   /** @param {function(string): void} changed takes each statement that was chosen */
   constructor(changed, signal) {
     this.#changed = changed;
     this.#signal = signal;
     this.element = h('div', { class: 'builder' },
+      h('label', { hidden: true }, 'Find measurements', this.#search),
       h('label', {}, 'Measurement', this.#measurements),
       h('label', { hidden: true }, 'Retention policy', this.#policySelect),
       this.#choices);
@@ -84,14 +86,11 @@ export class Builder {
   async useDatabase(database) {
     this.#database = database;
     this.#choices.replaceChildren();
-    const [[found], [policies]] = await Promise.all([
-      this.#ask(`SHOW MEASUREMENTS LIMIT ${MEASUREMENTS_MAX}`),
+    this.#search.value = '';
+    const [, [policies]] = await Promise.all([
+      this.#listMeasurements(),
       this.#ask(`SHOW RETENTION POLICIES ON ${quoted(database)}`),
     ]);
-    const names = found?.values.map(row => row[0]) ?? [];
-    this.#measurements.replaceChildren(
-      option('', names.length === 0 ? 'There is none yet' : `Choose one of ${names.length}`),
-      ...names.map(name => option(name)));
     const isDefault = policies.columns.indexOf('default');
     this.#policies = policies.values.map(row => ({ name: row[0], isDefault: row[isDefault] }));
     this.#policy = this.#policies.find(policy => policy.isDefault)?.name ?? '';
@@ -100,18 +99,43 @@ export class Builder {
     this.#policySelect.parentElement.hidden = this.#policies.length < 2;
   }
 
+  /** Of very many the first; a search finds the others. */
+  async #listMeasurements() {
+    const part = this.#search.value;
+    const only = part === '' ? '' : `WITH MEASUREMENT =~ /${part.replace(/[\\/^$.*+?()[\]{}|]/g, '\\$&')}/ `;
+    const [found] = await this.#ask(`SHOW MEASUREMENTS ${only}LIMIT ${MEASUREMENTS_MAX + 1}`);
+    if (this.#search.value !== part) {
+      return; // another search has begun meanwhile
+    }
+    const names = found?.values.map(row => row[0]) ?? [];
+    const cut = names.length > MEASUREMENTS_MAX;
+    const none = part === '' ? 'There is none yet' : 'None is found';
+    this.#search.parentElement.hidden = !cut && part === '';
+    this.#measurement = '';
+    this.#choices.replaceChildren();
+    this.#measurements.replaceChildren(
+      option('', names.length === 0 ? none : `Choose one of ${cut ? `the first ${MEASUREMENTS_MAX}` : names.length}`),
+      ...names.slice(0, MEASUREMENTS_MAX).map(name => option(name)));
+  }
+
+  /** The chosen measurement in the chosen policy. */
+  #from() {
+    const isDefault = this.#policies.some(policy => policy.isDefault && policy.name === this.#policy);
+    return `FROM ${isDefault ? '' : `${quoted(this.#policy)}.`}${quoted(this.#measurement)}`;
+  }
+
   async #choose(measurement) {
     this.#measurement = measurement;
     this.#choices.replaceChildren();
     if (measurement === '') {
       return;
     }
-    const from = `FROM ${quoted(measurement)}`;
+    const from = this.#from();
     const [[fields], [tags]] = await Promise.all([
       this.#ask(`SHOW FIELD KEYS ${from}`),
       this.#ask(`SHOW TAG KEYS ${from}`),
     ]);
-    if (this.#measurement !== measurement) {
+    if (this.#from() !== from) {
       return; // another was chosen meanwhile
     }
     this.#types = new Map(fields?.values ?? []);
@@ -152,7 +176,7 @@ export class Builder {
       if (!asked) {
         asked = true;
         const [found] = await this.#ask(
-          `SHOW TAG VALUES FROM ${quoted(this.#measurement)} WITH KEY = ${quoted(tag)} LIMIT ${VALUES_MAX}`);
+          `SHOW TAG VALUES ${this.#from()} WITH KEY = ${quoted(tag)} LIMIT ${VALUES_MAX}`);
         values.append(...(found?.values ?? []).map(row => option(row[1])));
       }
     }, onchange: event => {
@@ -173,8 +197,6 @@ export class Builder {
     const buckets = bucket !== '' && this.#function !== '';
     const fields = [...this.#fields];
     const columns = fields.length === 0 ? '*' : fields.map(field => buckets ? this.#column(field) : quoted(field)).join(', ');
-    const isDefault = this.#policies.some(policy => policy.isDefault && policy.name === this.#policy);
-    const from = (isDefault ? '' : `${quoted(this.#policy)}.`) + quoted(this.#measurement);
     const where = [
       this.#range === '' ? '' : `time > now() - ${this.#range}`,
       ...[...this.#filters].map(([tag, value]) => value === '' ? '' : `${quoted(tag)} = ${literal(value)}`),
@@ -184,7 +206,7 @@ export class Builder {
       ...[...this.#groups].map(quoted),
     ];
     this.#changed([
-      `SELECT ${columns} FROM ${from}`,
+      `SELECT ${columns} ${this.#from()}`,
       where.length === 0 ? '' : `WHERE ${where.join(' AND ')}`,
       groups.length === 0 ? '' : `GROUP BY ${groups.join(', ')}`,
       buckets && fields.length > 0 ? 'fill(none)' : '',

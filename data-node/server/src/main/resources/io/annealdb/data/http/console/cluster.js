@@ -75,7 +75,9 @@ function legend(shards) {
 
 /** A lane for each retention policy; shards of one time lie below each other. */
 function timeline(all) {
-  const shards = all.slice().sort((a, b) => Date.parse(b.end) - Date.parse(a.end)).slice(0, CELLS_MAX);
+  const newestFirst = (a, b) => Date.parse(b.end) - Date.parse(a.end);
+  const isBroken = shard => shard.health === 'missing' || shard.health === 'diverged';
+  const shards = all.slice().sort((a, b) => isBroken(b) - isBroken(a) || newestFirst(a, b)).slice(0, CELLS_MAX).sort(newestFirst);
   const from = Math.min(...shards.map(shard => Date.parse(shard.start)));
   const to = Math.max(...shards.map(shard => Date.parse(shard.end)));
   const percent = time => (Date.parse(time) - from) / (to - from) * 100;
@@ -100,7 +102,7 @@ function timeline(all) {
       return h('div', { class: 'lane' }, h('h3', {}, name),
         h('div', { class: 'cells', style: { height: `${Math.max(...places.values()) * 22}px` } }, cells));
     }),
-    all.length > shards.length ? h('p', { class: 'dim' }, `The newest ${shards.length} of ${all.length} shards.`) : null);
+    all.length > shards.length ? h('p', { class: 'dim' }, `${shards.length} of ${all.length} shards: those that need a repair, and the newest.`) : null);
 }
 
 function waiting({ hints, debts }) {

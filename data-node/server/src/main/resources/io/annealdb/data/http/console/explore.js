@@ -36,7 +36,7 @@ export async function show(main, { parameters, signal }) {
         answer.replaceChildren();
         showResults(answer, got, mine.signal);
         const count = got.results.flatMap(result => result.series).reduce((sum, one) => sum + one.values.length, 0);
-        said.textContent = `${number(count)} rows in ${number(performance.now() - began)} ms`;
+        said.textContent = `${number(count)} ${count === 1 ? 'row' : 'rows'} in ${number(performance.now() - began)} ms`;
       }
     } catch (error) {
       if (running === mine) {

@@ -154,7 +154,9 @@ export async function previewOfAll(shards, place, signal) {
     const millis = plans.reduce((all, plan) => all + (plan.equalBy === null ? 0 : Date.parse(plan.equalBy) - Date.parse(plan.at)), 0);
     place.replaceChildren(
       h('h3', {}, `Preview of ${plans.length} of ${shards.length} shards`),
-      h('p', {}, `${cost(plans)} If it starts now, owners are equal by ${when(now() + millis)} at the latest.`),
+      h('p', {}, plans.length < shards.length
+        ? `Of these ${plans.length} alone: ${cost(plans)} The command anneal repair start --dry-run previews all.`
+        : `${cost(plans)} If it starts now, owners are equal by ${when(now() + millis)} at the latest.`),
       table('Preview', ['shard', 'would be sent', 'size', ''], plans.map(plan => [
         h('a', { href: `#/shard/${plan.shard}` }, String(plan.shard)), sent([plan]), isSized(plan) ? bytes(plan.payloadBytes) : 'not known',
         plan.equalBy === null ? 'equal by now' : notes(plan)])));

@@ -39,7 +39,7 @@ function shownTable({ name, columns, rows }) {
   } }, 'More rows');
   more.hidden = rows.length <= ROWS_AT_ONCE;
   return h('section', { class: 'answer' },
-    h('h3', {}, name || 'Answer', ' ', h('span', { class: 'dim' }, `${number(rows.length)} rows`)), view, more);
+    h('h3', {}, name || 'Answer', ' ', h('span', { class: 'dim' }, `${number(rows.length)} ${rows.length === 1 ? 'row' : 'rows'}`)), view, more);
 }
 
 /** Shows what {@link query} has answered. */

@@ -49,7 +49,7 @@ final class RestoredFiles {
                     report(pinned, "it " + e.getMessage());
                 } catch (IOException e) {
                     throw new IOException(
-                            "%s, %s, cannot be laid into ~/.local/state/anneal: %s. Make room there, and run the command again; it goes on."
+                            "%s, %s, cannot be laid into the folder of the restore's state (--state; by default in ~/.local/state/anneal): %s. Make room there, and run the command again; it goes on."
                                     .formatted(
                                             name,
                                             Units.bytes(
@@ -98,6 +98,8 @@ final class RestoredFiles {
             intake.commit();
         } catch (DamagedException | TooNewException e) {
             return "all of its rows are lost";
+        } catch (StoredFileReader.UnreadableException e) {
+            return "read again, it " + e.getMessage();
         }
         long rows = shard.rowCount() - before;
         readAllFiles();

@@ -52,8 +52,9 @@ public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String
         for (String path : Lists.reverse(paths)) {
             try {
                 BackupManifest backup = BackupManifest.read(store, path);
-                whole.add(backup.outline(shared));
-                if (oldest.test(backup)) {
+                boolean inItsPlace = path.equals(backup.path()); // else a copy that somebody keeps
+                whole.add(inItsPlace ? backup.outline(shared) : backup);
+                if (inItsPlace && oldest.test(backup)) {
                     break;
                 }
             } catch (BackupManifest.DamagedException e) {

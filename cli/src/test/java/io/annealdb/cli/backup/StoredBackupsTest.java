@@ -103,6 +103,10 @@ class StoredBackupsTest {
         assertThat(StoredBackups.recentIn(new FolderStore(folder)).whole())
                 .extracting(BackupManifest::name)
                 .containsExactly("2026-01-03T00:00:00Z", "2026-01-04T00:00:00Z");
+        Files.copy(folder.resolve(first.path()), folder.resolve("backups/kept.json"));
+        assertThat(StoredBackups.recentIn(new FolderStore(folder)).newest(RestoreScope.ALL))
+                .map(BackupManifest::name)
+                .contains("2026-01-03T00:00:00Z");
         assertThat(StoredBackups.namedIn(new FolderStore(folder), first.name()).whole()).hasSize(1);
     }
 }

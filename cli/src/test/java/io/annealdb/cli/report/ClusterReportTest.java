@@ -154,7 +154,7 @@ class ClusterReportTest {
         assertThat(problems(cluster))
                 .singleElement()
                 .asString()
-                .startsWith("data-3 sends heartbeats, but gives no status");
+                .startsWith("data-3 gives no status");
     }
 
     @Test

@@ -149,9 +149,9 @@ final class Problems {
             found.add(
                     Problem.warn(
                             node.name()
-                                    + " sends heartbeats, but gives no status at "
+                                    + " gives no status at "
                                     + node.rpc()
-                                    + ": its copies are unknown. Look at its log, and whether that port is open",
+                                    + ": it has just ended, hangs, or that port is closed",
                             "journalctl -u anneal-data"));
         }
         if (node.trouble() != null) {

@@ -94,6 +94,10 @@ public final class GroupKey implements Comparable<GroupKey> {
                 zeros += bytes[at] == 0 ? 1 : 0;
             }
             out.writeUnsigned(end - from - zeros);
+            if (zeros == 0) {
+                out.writeBytes(bytes, from, end);
+                continue;
+            }
             for (int at = from; at < end; at += bytes[at] == 0 ? 2 : 1) {
                 out.writeByte(bytes[at]);
             }
@@ -111,12 +115,15 @@ public final class GroupKey implements Comparable<GroupKey> {
     }
 
     private static void append(byte[] part, ByteWriter text) {
-        for (byte each : part) {
-            text.writeByte(each);
-            if (each == 0) {
+        int from = 0;
+        for (int at = 0; at < part.length; at++) {
+            if (part[at] == 0) {
+                text.writeBytes(part, from, at + 1);
                 text.writeByte(255);
+                from = at + 1;
             }
         }
+        text.writeBytes(part, from, part.length);
         text.writeBytes(END, 0, END.length);
     }
 

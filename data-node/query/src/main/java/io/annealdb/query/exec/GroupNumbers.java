@@ -48,9 +48,14 @@ final class GroupNumbers {
 
     /** The number of a group, a new one if it is new. */
     int of(GroupKey key) {
+        // Shards mostly have the same groups in the same order.
+        if (found + 1 < size && holds(found + 1, key.hashCode(), key)) {
+            return ++found;
+        }
         int place = place(key);
         if (table[place] > 0) {
-            return table[place] - 1;
+            found = table[place] - 1;
+            return found;
         }
         if (size == keys.length) {
             keys = Arrays.copyOf(keys, size * 2);

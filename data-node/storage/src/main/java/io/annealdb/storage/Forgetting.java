@@ -23,7 +23,8 @@ public interface Forgetting extends Closeable {
      * Rewrites the shard without them, in one switch of the manifest; not at all if a witness has
      * named none. Once only.
      *
-     * @return points (series and time) of which a value went; one that lies in files which are merged apart counts for each
+     * @return points (series and time) of which a value went; one that lies in files which are
+     *     merged apart counts for each
      */
     long commit(RewritePace pace) throws IOException;
 

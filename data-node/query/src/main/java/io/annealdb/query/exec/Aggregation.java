@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.codec.MalformedException;
@@ -84,6 +85,27 @@ public record Aggregation(
             }
         }
         return true;
+    }
+
+    /**
+     * Whether a node merges the totals of its shards before it sends them: the same groups are in
+     * many shards, and the result does not depend on which are merged first, as a sum of floats
+     * does. Of {@code first()} or {@code last()} alone shards leave out what others have answered.
+     */
+    public boolean isMergedByOwners() {
+        return !tags.isEmpty()
+                && times.interval() == 0
+                && beside.isEmpty()
+                && edge() == RowSink.Edge.NONE
+                && hasOnly(Aggregation::mergesInAnyOrder);
+    }
+
+    private static boolean mergesInAnyOrder(Aggregate call) {
+        return switch (call.function()) {
+            case "count", "min", "max", "first", "last", "spread" -> true;
+            case "sum", "mean" -> call.argument().type() == FieldType.INTEGER;
+            default -> false;
+        };
     }
 
     /** Whether it can be computed where the rows lie. */

@@ -195,6 +195,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return ofSeries;
     }
 
+    /** Whether others can be merged into these without anything going through the disk. */
+    public boolean hasRoomFor(GroupTotals others) {
+        return runs == null
+                && others.runs == null
+                && heapBytes() + others.heapBytes() <= holding.spill().bytesInMemory();
+    }
+
     /** Takes in what other rows come to, and closes that. */
     public void merge(GroupTotals others) {
         try (others) {

@@ -11,6 +11,8 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +64,9 @@ final class ShardTotals {
         return out;
     }
 
-    /** In the order of the shards, whichever answers first. */
+    /**
+     * In the order of the shards, whichever answers first; in any where that makes no difference.
+     */
     void merge(ShardSequence sequence, Question.Totals ofEach, GroupTotals out) {
         List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
         Question.Totals question = stored.size() > 1 ? ofEach.acrossShards() : ofEach;
@@ -88,10 +92,20 @@ final class ShardTotals {
                     || several.size() > 1 && Iterables.any(several, shards::isElsewhere)) {
                 askForLittle(several, question, totals);
             }
-            mergeInOrder(several, sequence, question, totals, out);
+            boolean merged = question.what().isMergedByOwners();
+            mergeInOrder(merged ? ownFirst(several) : several, sequence, question, totals, out);
         } finally {
             totals.values().forEach(GroupTotals::close); // the statement may try another way
         }
+    }
+
+    /**
+     * Other nodes answer only once they have read many shards: this one reads its own meanwhile.
+     */
+    private List<ShardSource> ownFirst(List<ShardSource> several) {
+        List<ShardSource> order = new ArrayList<>(several);
+        order.sort(Comparator.comparing(shards::isElsewhere));
+        return order;
     }
 
     /**

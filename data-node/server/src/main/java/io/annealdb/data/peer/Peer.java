@@ -104,6 +104,14 @@ public interface Peer extends ShardReads {
         /** Whether the call itself has failed, and with it all shards that are left. */
         boolean hasFailed();
 
+        /**
+         * Whether the totals of a shard were in those of an earlier one. Then it answers that it
+         * has none, whatever becomes of the call, and no other owner may be asked for it.
+         */
+        default boolean hasAnswered(ShardId shard) {
+            return false;
+        }
+
         @Override
         void close();
     }

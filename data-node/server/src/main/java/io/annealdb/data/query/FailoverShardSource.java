@@ -196,8 +196,9 @@ final class FailoverShardSource implements ShardSource {
         batch = ofCurrentOwner;
     }
 
-    boolean isPrefetchedBy(PrefetchedShards shards) {
-        return prefetched == shards;
+    /** Whether it is read with these, and its answer has not come with that of another shard. */
+    boolean waitsFor(PrefetchedShards shards) {
+        return prefetched == shards && (batch == null || !batch.hasAnswered(shard));
     }
 
     /** Whether there is an owner left to ask for a whole copy. */

@@ -84,7 +84,7 @@ final class PrefetchedShards implements Prefetch {
         }
         List<FailoverShardSource> moved = new ArrayList<>(List.of(first));
         for (FailoverShardSource later : inOrder.subList(inOrder.indexOf(first), inOrder.size())) {
-            if (later.isPrefetchedBy(this) && owner.equals(later.owner())) {
+            if (later.waitsFor(this) && owner.equals(later.owner())) {
                 later.leave(failure);
                 moved.add(later);
             }

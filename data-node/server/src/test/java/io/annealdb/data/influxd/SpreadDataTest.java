@@ -103,6 +103,8 @@ class SpreadDataTest {
                             "SELECT max(v), pod FROM m GROUP BY zone, time(10m) fill(none)",
                             "SELECT sum(v), median(v) FROM m GROUP BY pod",
                             "SELECT count(v) FROM m WHERE v > 100 GROUP BY zone",
+                            "SELECT max(v), mean(v), first(v), spread(v) FROM m GROUP BY pod",
+                            "SELECT min(v) FROM m GROUP BY zone",
                             "SELECT * FROM (SELECT v FROM m GROUP BY pod) WHERE v < 900",
                             "SELECT * FROM m WHERE v % 97 = 5 ORDER BY time DESC LIMIT 9",
                             "SELECT percentile(v, 95), median(v) FROM m",

@@ -86,6 +86,7 @@ class PrefetchedShardsTest {
         private final FakeCopy copy;
         private PeerException broken;
         private boolean closed;
+        private List<ShardId> answered = List.of();
 
         Call(FakeCopy copy) {
             this.copy = copy;
@@ -108,6 +109,11 @@ class PrefetchedShardsTest {
         @Override
         public boolean hasFailed() {
             return broken != null;
+        }
+
+        @Override
+        public boolean hasAnswered(ShardId shard) {
+            return answered.contains(shard);
         }
 
         @Override
@@ -154,6 +160,17 @@ class PrefetchedShardsTest {
         calls.get(0).broken = new PeerException(new NodeId(1), PeerException.Kind.FAILED, "ends");
         assertWhole(0, 6);
         assertThat(sent).endsWith("2: [1, 2, 5]", "3: [4, 6]");
+    }
+
+    @Test
+    void aShardThatHasComeWithAnotherIsAskedOfNoFurtherOwner() {
+        sixShardsOnThreeNodes();
+        prefetch();
+        calls.get(0).answered = List.of(new ShardId(4));
+        calls.get(0).broken = new PeerException(new NodeId(1), PeerException.Kind.FAILED, "ends");
+        assertWhole(0, 1);
+        assertThat(sent).endsWith("2: [1, 2, 5]", "3: [6]");
+        assertThat(shards.get(3).owner()).isEqualTo(new NodeId(1));
     }
 
     @Test

@@ -69,6 +69,7 @@ import io.annealdb.proto.VersionsRequest;
 import io.annealdb.proto.WhisperProto;
 import io.annealdb.proto.WriteReply;
 import io.annealdb.proto.WriteRequest;
+import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.RootsQuestion;
@@ -170,30 +171,34 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     public void totals(TotalsRequest request, StreamObserver<ScanChunk> out) {
         stream(
                 out,
-                checkpoint -> totals(request, checkpoint).apply(new ShardId(request.getShardId())));
+                checkpoint ->
+                        EncodedRuns.of(
+                                totals(request, checkpoint)
+                                        .apply(new ShardId(request.getShardId()))));
     }
 
-    private Function<ShardId, EncodedRuns> totals(TotalsRequest request, Runnable checkpoint) {
+    private Function<ShardId, GroupTotals> totals(TotalsRequest request, Runnable checkpoint) {
         Question.Totals question = ReadMessages.decode(request);
-        return shard ->
-                EncodedRuns.of(
-                        node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run()));
+        return shard -> node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run());
     }
 
     @Override
     public void readShards(ReadShardsRequest request, StreamObserver<ScanChunk> out) {
-        stream(
-                out,
-                checkpoint -> {
-                    Function<ShardId, EncodedRuns> read =
-                            switch (request.getReadCase()) {
-                                case SCAN -> rows(request.getScan());
-                                case TOTALS -> totals(request.getTotals(), checkpoint);
-                                case READ_NOT_SET ->
-                                        throw new MalformedException("a read of a later release");
-                            };
-                    return EncodedRuns.of(new RunsOfShards(request.getShardIdsList(), read));
-                });
+        stream(out, checkpoint -> EncodedRuns.of(new RunsOfShards(queue(request, checkpoint))));
+    }
+
+    private ShardQueue queue(ReadShardsRequest request, Runnable checkpoint) {
+        List<ShardId> shards = request.getShardIdsList().stream().map(ShardId::new).toList();
+        return switch (request.getReadCase()) {
+            case SCAN -> ShardQueue.oneByOne(shards, rows(request.getScan()));
+            case TOTALS -> {
+                Function<ShardId, GroupTotals> read = totals(request.getTotals(), checkpoint);
+                yield request.getMergeTotals()
+                        ? new MergedTotalsQueue(shards, read)
+                        : ShardQueue.oneByOne(shards, read.andThen(EncodedRuns::of));
+            }
+            case READ_NOT_SET -> throw new MalformedException("a read of a later release");
+        };
     }
 
     @Override

@@ -16,8 +16,10 @@ import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The receiving end of {@link RunsOfShards}. The peer works ahead as far as the flow control of one
@@ -29,6 +31,10 @@ final class RemoteBatch implements Peer.Batch {
     private final Object request;
     private final Deque<ShardId> left;
     private final RemoteScan stream;
+
+    /** Their totals have come with those of an earlier shard, and must not be counted again. */
+    private final Set<ShardId> answered = new HashSet<>();
+
     private Segment reading; // null between two shards
 
     /** Why the whole call has failed; it stands for all shards that are left. */
@@ -43,7 +49,13 @@ final class RemoteBatch implements Peer.Batch {
 
     static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, Question.Totals totals) {
         TotalsRequest read = ReadMessages.encode(shards.get(0), totals, false);
-        return send(peer, shards, totals, ReadShardsRequest.newBuilder().setTotals(read));
+        return send(
+                peer,
+                shards,
+                totals,
+                ReadShardsRequest.newBuilder()
+                        .setTotals(read)
+                        .setMergeTotals(totals.what().isMergedByOwners()));
     }
 
     static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, ShardContent.Scan scan) {
@@ -68,6 +80,9 @@ final class RemoteBatch implements Peer.Batch {
     @Override
     @SuppressWarnings("unchecked") // totals are what is asked for then
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
+        if (question == request && hasAnswered(shard)) {
+            return question.ofNothing();
+        }
         Optional<Segment> segment = asItIs ? Optional.empty() : begin(shard, question);
         if (segment.isEmpty()) {
             return peer.ask(shard, question, asItIs, holding);
@@ -92,7 +107,7 @@ final class RemoteBatch implements Peer.Batch {
             throw broken;
         }
         if (reading != null || !left.remove().equals(shard)) {
-            close();
+            giveUp();
             return Optional.empty();
         }
         Segment segment = new Segment(shard);
@@ -104,7 +119,7 @@ final class RemoteBatch implements Peer.Batch {
             if (!GrpcPeer.isUnknownCall(e) && !GrpcPeer.isRejected(e)) {
                 throw e;
             }
-            close();
+            giveUp();
             return Optional.empty();
         }
     }
@@ -115,7 +130,18 @@ final class RemoteBatch implements Peer.Batch {
     }
 
     @Override
+    public boolean hasAnswered(ShardId shard) {
+        return answered.contains(shard);
+    }
+
+    @Override
     public void close() {
+        answered.clear();
+        giveUp();
+    }
+
+    /** Shards that are left are asked one by one. */
+    private void giveUp() {
         left.clear();
         stream.close();
     }
@@ -137,6 +163,7 @@ final class RemoteBatch implements Peer.Batch {
                     return run;
                 }
                 end = end(nextRun());
+                takeMerged(end);
             } catch (PeerException e) {
                 broken = e;
                 reading = null;
@@ -148,6 +175,18 @@ final class RemoteBatch implements Peer.Batch {
                 throw Failures.peer(peer.node(), end.getFailure(), end.getWhy());
             }
             return endOfData();
+        }
+
+        /** Where they have failed together, the others are asked one by one. */
+        private void takeMerged(ShardEnd end) {
+            List<ShardId> merged = end.getMergedShardIdsList().stream().map(ShardId::new).toList();
+            if (!merged.equals(left.stream().limit(merged.size()).toList())) {
+                throw failure("merges shard " + shard + " with others than the next");
+            }
+            merged.forEach(next -> left.remove());
+            if (end.getFailure() == 0) {
+                answered.addAll(merged);
+            }
         }
 
         private byte[] nextRun() {
@@ -176,7 +215,7 @@ final class RemoteBatch implements Peer.Batch {
         @Override
         public void close() {
             if (reading == this) {
-                RemoteBatch.this.close();
+                giveUp();
             }
         }
     }

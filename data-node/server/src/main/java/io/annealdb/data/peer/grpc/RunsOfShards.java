@@ -1,32 +1,27 @@
 package io.annealdb.data.peer.grpc;
 
 import com.google.common.collect.AbstractIterator;
-import io.annealdb.points.ShardId;
 import io.annealdb.proto.ShardEnd;
 import io.grpc.Status;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * The runs of several shards in one stream: each shard's, then an empty run, then a {@link
- * ShardEnd}. A shard that fails, at once or half-way, says so there, and the next one follows.
+ * ShardEnd}. A shard that fails, at once or half-way, says so there, and the next one follows. So
+ * it does where its runs stand for further shards.
  */
 final class RunsOfShards extends AbstractIterator<byte[]> implements AutoCloseable {
     private static final byte[] MARK = {};
 
-    private final Iterator<Long> shards;
-    private final Function<ShardId, EncodedRuns> read;
-    private long shard;
+    private final ShardQueue shards;
+    private final List<Long> taken =
+            new ArrayList<>(); // the shard that is read, and those merged with it
     private EncodedRuns runs; // null while no shard is being read
     private ShardEnd end; // null unless it comes next
 
-    /**
-     * @param read gives no empty run
-     */
-    RunsOfShards(List<Long> shards, Function<ShardId, EncodedRuns> read) {
-        this.shards = shards.iterator();
-        this.read = read;
+    RunsOfShards(ShardQueue shards) {
+        this.shards = shards;
     }
 
     @Override
@@ -36,14 +31,14 @@ final class RunsOfShards extends AbstractIterator<byte[]> implements AutoCloseab
             end = null;
             return last;
         }
-        if (runs == null && !shards.hasNext()) {
+        if (runs == null && shards.isEmpty()) {
             return endOfData();
         }
         ShardEnd.Builder ending;
         try {
             if (runs == null) {
-                shard = shards.next();
-                runs = read.apply(new ShardId(shard));
+                taken.clear();
+                runs = shards.next(shard -> taken.add(shard.value()));
             }
             if (runs.hasNext()) {
                 return runs.next();
@@ -56,8 +51,11 @@ final class RunsOfShards extends AbstractIterator<byte[]> implements AutoCloseab
                             .setFailure(why.getCode().value())
                             .setWhy(String.valueOf(why.getDescription()));
         }
-        close();
-        end = ending.setShardId(shard).build();
+        closeRuns();
+        end =
+                ending.setShardId(taken.get(0))
+                        .addAllMergedShardIds(taken.subList(1, taken.size()))
+                        .build();
         return MARK;
     }
 
@@ -68,6 +66,11 @@ final class RunsOfShards extends AbstractIterator<byte[]> implements AutoCloseab
 
     @Override
     public void close() {
+        closeRuns();
+        shards.close();
+    }
+
+    private void closeRuns() {
         if (runs != null) {
             runs.close();
             runs = null;

@@ -22,6 +22,8 @@ import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
+import io.annealdb.query.Spill;
+import io.annealdb.query.SpillFolder;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.exec.Aggregation;
@@ -36,15 +38,20 @@ import io.annealdb.query.plan.Times;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The totals or rows of several shards in one call to a peer. */
 @Timeout(30)
@@ -151,7 +158,7 @@ class RemoteBatchTest {
     }
 
     @Test
-    void totalsComeShardByShardAndAreReleasedWhereTheyWereComputed() throws IOException {
+    void totalsComeMergedAndAreReleasedWhereTheyWereComputed() throws IOException {
         AtomicInteger released = new AtomicInteger();
         ServedCalls.Answer totals =
                 call -> {
@@ -163,11 +170,84 @@ class RemoteBatchTest {
                 Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow()) {
             await().until(() -> released.get() == 3);
 
-            for (ShardId shard : SHARDS) {
-                assertThat(batch.ask(shard, TOTALS, false).keys().next().tagMap())
-                        .containsEntry("shard", String.valueOf(shard.value()));
-            }
+            assertThat(groups(batch)).containsExactly("123", "", "");
             assertThat(released).hasValue(3);
+        }
+    }
+
+    /** For each shard the shards whose totals are in its answer, or why it has none. */
+    private static List<String> groups(Peer.Batch batch) {
+        return SHARDS.stream().map(shard -> groups(batch, shard)).toList();
+    }
+
+    private static String groups(Peer.Batch batch, ShardId shard) {
+        StringBuilder groups = new StringBuilder();
+        try {
+            batch.ask(shard, TOTALS, false)
+                    .keys()
+                    .forEachRemaining(key -> groups.append(key.tagMap().get("shard")));
+        } catch (PeerException e) {
+            groups.append(e.kind());
+        }
+        return groups.toString();
+    }
+
+    private static GroupTotals totalsOf(Object shard, Holding holding) {
+        GroupTotals of = new GroupTotals(TOTALS.what(), holding);
+        of.take(run((ShardId) shard, 1));
+        return of;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, REFUSED/23/", "2, 1/REFUSED/3", "3, 12//REFUSED"})
+    void aShardThatFailsIsMergedWithNoOther(long damaged, String answers) throws IOException {
+        ServedCalls.Answer totals =
+                call -> {
+                    if (call[0].equals(new ShardId(damaged))) {
+                        throw new RefusedException("it is damaged");
+                    }
+                    return totalsOf(call[0], Holding.UNBOUNDED);
+                };
+        try (ServedCalls served = new ServedCalls("ask", totals);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow()) {
+            assertThat(String.join("/", groups(batch))).isEqualTo(answers);
+        }
+    }
+
+    @Test
+    void totalsAreMergedAsFarAsMemoryHasRoom(@TempDir Path disk) throws IOException {
+        Spill forTwo = new Spill(new SpillFolder(disk, 0), 500, () -> 0);
+        Holding holding = Holding.of(bytes -> {}, () -> forTwo);
+        try (ServedCalls served = new ServedCalls("ask", call -> totalsOf(call[0], holding));
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow()) {
+            assertThat(groups(batch)).containsExactly("12", "", "3");
+        }
+    }
+
+    @Test
+    void shardsWhoseMergedTotalsAreLostAreAskedOneByOne() throws IOException {
+        AtomicBoolean once = new AtomicBoolean(true);
+        Holding ending =
+                bytes -> {
+                    if (bytes == 0 && once.getAndSet(false)) {
+                        throw new RefusedException("it cannot be sent");
+                    }
+                };
+        try (ServedCalls served = new ServedCalls("ask", call -> totalsOf(call[0], ending));
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow()) {
+            assertThat(groups(batch)).containsExactly("REFUSED", "2", "3");
+        }
+    }
+
+    @Test
+    void shardsCountAsAnsweredUntilTheCallIsClosed() throws IOException {
+        try (ServedCalls served =
+                new ServedCalls("ask", call -> totalsOf(call[0], Holding.UNBOUNDED))) {
+            Peer.Batch batch = served.peer().sendBatch(SHARDS, TOTALS).orElseThrow();
+            assertThat(groups(batch, SHARDS.get(0))).isEqualTo("123");
+            assertThat(SHARDS).map(batch::hasAnswered).containsExactly(false, true, true);
+            batch.close();
+            assertThat(groups(batch)).as("for another statement").containsExactly("1", "2", "3");
         }
     }
 

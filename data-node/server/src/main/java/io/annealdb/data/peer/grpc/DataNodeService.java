@@ -179,7 +179,10 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     private Function<ShardId, GroupTotals> totals(TotalsRequest request, Runnable checkpoint) {
         Question.Totals question = ReadMessages.decode(request);
-        return shard -> node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run());
+        return shard -> {
+            checkpoint.run(); // shards without such series pass no other
+            return node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run());
+        };
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,10 +129,16 @@ final class Reunion implements Closeable {
         ShardId shard = with.shard();
         Peer partner = peers.peer(with.partner());
         try {
-            boolean someWhole = isWhole(own.status(), shard) || isWhole(partner.status(), shard);
+            Map<ShardId, ShardRootProto> mine = copies(own.status());
+            Map<ShardId, ShardRootProto> theirs = copies(partner.status());
+            plan.passOver(
+                    partners(), with.partner(), each -> areEqual(mine.get(each), theirs.get(each)));
+            if (areEqual(mine.get(shard), theirs.get(shard))) {
+                return;
+            }
             partner.runHop(order(shard, with.partner(), self), () -> !mayRun());
             push(shard, with.partner());
-            if (someWhole) {
+            if (isWhole(mine.get(shard)) || isWhole(theirs.get(shard))) {
                 markWhole(shard, partner);
             }
             plan.succeeded(with);
@@ -192,10 +199,10 @@ final class Reunion implements Closeable {
      * @throws IOException if a copy is not whole and they differ: writes came between the two looks
      */
     private void markWhole(ShardId shard, Peer partner) throws IOException {
-        Optional<ShardRootProto> mine = copy(own.status(), shard);
-        Optional<ShardRootProto> theirs = copy(partner.status(), shard);
+        Optional<ShardRootProto> mine = Optional.ofNullable(copies(own.status()).get(shard));
+        Optional<ShardRootProto> theirs = Optional.ofNullable(copies(partner.status()).get(shard));
         boolean equal =
-                mine.map(ShardRootProto::getRoot).equals(theirs.map(ShardRootProto::getRoot));
+                mine.isPresent() && theirs.isPresent() && haveOneRoot(mine.get(), theirs.get());
         if (!equal) {
             if (Stream.concat(mine.stream(), theirs.stream())
                     .anyMatch(copy -> copy.getHealth() != ShardHealthProto.WHOLE)) {
@@ -203,10 +210,10 @@ final class Reunion implements Closeable {
             }
             return;
         }
-        if (mine.isPresent() && mine.get().getHealth() != ShardHealthProto.WHOLE) {
+        if (!isWhole(mine.get())) {
             own.ringEnded(whole(mine.get()));
         }
-        if (theirs.isPresent() && theirs.get().getHealth() != ShardHealthProto.WHOLE) {
+        if (!isWhole(theirs.get())) {
             partner.ringEnded(whole(theirs.get()));
         }
     }
@@ -219,16 +226,27 @@ final class Reunion implements Closeable {
                 Optional.empty());
     }
 
-    private static boolean isWhole(NodeStatusReply status, ShardId shard) {
-        return copy(status, shard)
-                .filter(copy -> copy.getHealth() == ShardHealthProto.WHOLE)
-                .isPresent();
+    /** Each may be null: that owner has no copy. */
+    private static boolean areEqual(ShardRootProto one, ShardRootProto other) {
+        return one == null && other == null
+                || isWhole(one) && isWhole(other) && haveOneRoot(one, other);
     }
 
-    private static Optional<ShardRootProto> copy(NodeStatusReply status, ShardId shard) {
-        return status.getShardsList().stream()
-                .filter(copy -> copy.getShardId() == shard.value())
-                .findFirst();
+    /** A status has no root of a copy that is still being summed. */
+    private static boolean haveOneRoot(ShardRootProto one, ShardRootProto other) {
+        return !one.getRoot().isEmpty() && one.getRoot().equals(other.getRoot());
+    }
+
+    private static boolean isWhole(ShardRootProto copy) {
+        return copy != null && copy.getHealth() == ShardHealthProto.WHOLE;
+    }
+
+    /** Those in use: what is set aside of the same shard comes later in a status. */
+    private static Map<ShardId, ShardRootProto> copies(NodeStatusReply status) {
+        Map<ShardId, ShardRootProto> copies = new HashMap<>();
+        status.getShardsList()
+                .forEach(copy -> copies.putIfAbsent(new ShardId(copy.getShardId()), copy));
+        return copies;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /**
  * What a node exchanges with whom when it comes back while no meta node lives: each of its shards
@@ -51,6 +52,16 @@ public final class ReunionPlan {
 
     private Tried of(ShardId shard) {
         return tried.getOrDefault(shard, Tried.NEVER);
+    }
+
+    /** Shards whose next exchange would be with that partner need none where they are equal. */
+    public void passOver(
+            SortedMap<ShardId, List<NodeId>> partners, NodeId partner, Predicate<ShardId> isEqual) {
+        partners.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty() && !of(entry.getKey()).done())
+                .map(entry -> exchange(entry.getKey(), entry.getValue()))
+                .filter(next -> next.partner().equals(partner) && isEqual.test(next.shard()))
+                .forEach(this::succeeded);
     }
 
     public void succeeded(Exchange exchange) {

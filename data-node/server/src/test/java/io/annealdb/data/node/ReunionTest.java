@@ -116,4 +116,20 @@ class ReunionTest {
         assertThat(cluster.node(3).image().repairs()).isEmpty();
         assertThat(cluster.node(3).self()).isEqualTo(new NodeId(3));
     }
+
+    @Test
+    void onlyShardsThatDifferAreExchanged() throws Exception {
+        long week = Duration.ofDays(7).toNanos();
+        for (int before = 1; before < 40; before++) {
+            write(1, Consistency.ALL, "m v=1 " + (T0 - before * week));
+        }
+        pass(30);
+        cluster.stop(3);
+        write(1, Consistency.QUORUM, "m v=2 " + (T0 - 39 * week + 1));
+        metaGoes();
+        cluster.start(3);
+        pass(10);
+        assertThat(cluster.engine(3).shard(new ShardId(40)).orElseThrow().rowCount()).isEqualTo(2);
+        assertThat(cluster.metrics(3).meter("reunion.exchanges").getCount()).isEqualTo(1);
+    }
 }

@@ -595,4 +595,24 @@ class HealthTest {
         assertThat(fixture.shard.markWhole(before + 1)).isTrue();
         assertThat(fixture.shard.health()).isEqualTo(ShardHealth.WHOLE);
     }
+
+    /** As in a folder that was copied while its node ran. */
+    @Test
+    void aFileThatIsNewerThanItsManifestIsSetAsideAndNotRemoved() throws IOException {
+        Fixture fixture = new Fixture(3);
+        for (int file = 0; file < 2; file++) {
+            fixture.store(30);
+            fixture.shard.flush();
+        }
+        String manifest = fixture.dataFolder() + "/manifest";
+        byte[] older = fixture.disk.contentOf(manifest);
+        fixture.shard.compactFully();
+        byte[] merged = fixture.disk.contentOf(fixture.blockFiles().get(0));
+        fixture.engine.close();
+        fixture.disk.overwrite(manifest, older);
+        fixture.open();
+        fixture.shard.digest();
+        assertThat(fixture.shard.health()).isEqualTo(ShardHealth.DAMAGED);
+        assertThat(fixture.setAside()).map(fixture.disk::contentOf).contains(merged);
+    }
 }

@@ -65,7 +65,7 @@ public final class Registration {
     }
 
     /**
-     * Refuses a folder of another node, before anything in it is touched.
+     * Refuses a folder of another node or program, before anything in it is touched.
      *
      * @throws StartException if it is one
      */
@@ -88,6 +88,11 @@ public final class Registration {
             throw new StartException(
                     "%1$s is no data folder, but %1$s/data is one. Set [data] dir to that."
                             .formatted(folder));
+        }
+        if (record.isEmpty() && directory.exists("meta/meta.db")) {
+            throw new StartException(
+                    folder
+                            + " is the folder of an InfluxDB, whose files a node would overwrite. Set [data] dir to another one; anneal import brings the data over.");
         }
         if (record.isPresent() && !record.get().name().equals(name)) {
             throw new StartException(

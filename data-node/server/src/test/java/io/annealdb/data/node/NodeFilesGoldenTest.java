@@ -70,6 +70,14 @@ class NodeFilesGoldenTest {
     }
 
     @Test
+    void norIsTheFolderOfAnInfluxDb() {
+        disk.put("meta/meta.db", new byte[1]);
+        assertThatThrownBy(() -> Registration.checkFolder(disk, "/lib", "data-2"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("anneal import");
+    }
+
+    @Test
     void aStartWithoutMetaHasAnIncarnationThatMetaNeverGives() {
         assertThat(DATA_2.incarnationWithoutMeta()).isNegative();
         assertThat(DATA_2.startedAgain().incarnationWithoutMeta())

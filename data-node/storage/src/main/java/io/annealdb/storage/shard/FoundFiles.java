@@ -66,7 +66,8 @@ final class FoundFiles {
     /**
      * What the manifest does not name is not there: left by a crash it goes, unknown it is kept.
      *
-     * @param damaged whether the shard is: then a block file may have been on its way to quarantine
+     * @param damaged whether anything of the shard is lost: then a block file may have been on its
+     *     way to quarantine, or be newer than a manifest that was put back
      */
     void sweep(Manifest manifest, boolean damaged) throws IOException {
         Set<String> named = expected(manifest);

@@ -7,6 +7,7 @@ import io.annealdb.storage.disk.FolderName;
 import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.Manifest;
 import io.annealdb.storage.shard.state.SettlingState;
+import io.annealdb.storage.shard.state.ShardFiles;
 import io.annealdb.storage.shard.write.IncomingFile;
 import java.io.IOException;
 
@@ -44,6 +45,7 @@ public final class ShardFolders {
 
     /** Whether anything of a shard lies in the folders that it would have. */
     public static boolean leftovers(Directory directory, ShardSpec spec) throws IOException {
-        return directory.exists(dataFolder(spec) + "/" + Manifest.NAME);
+        return directory.list(dataFolder(spec)).stream()
+                .anyMatch(name -> name.equals(Manifest.NAME) || name.endsWith(ShardFiles.SUFFIX));
     }
 }

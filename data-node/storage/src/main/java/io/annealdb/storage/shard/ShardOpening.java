@@ -235,7 +235,6 @@ public final class ShardOpening {
         if (missing || !remaining.equals(manifest) || !damage.isEmpty()) {
             remaining.replace(directory, dataFolder);
         }
-        foundFiles.sweep(remaining, known == ShardHealth.DAMAGED);
         FieldTypes types = new FieldTypes(services.fields());
         deletes.deletes().forEach(types::take);
         opened.forEach(types::addAll);
@@ -244,6 +243,7 @@ public final class ShardOpening {
                 openLog(
                         remaining.firstSegment(),
                         () -> new LogReplay(cache, types, services.index(), this::damaged));
+        foundFiles.sweep(remaining, known != ShardHealth.WHOLE || missing || !damage.isEmpty());
         ShardFiles files = new ShardFiles(directory, dataFolder, remaining, opened);
         ShardState shard =
                 new ShardState(
@@ -318,7 +318,7 @@ public final class ShardOpening {
     }
 
     private Manifest manifest() throws IOException {
-        if (missing && !leftovers()) {
+        if (missing && !directory.exists(dataFolder + "/" + Manifest.NAME)) {
             return salvaged();
         }
         try {

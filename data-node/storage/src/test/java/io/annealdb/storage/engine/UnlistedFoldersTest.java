@@ -190,4 +190,19 @@ class UnlistedFoldersTest {
         fixture.restart();
         assertThat(fixture.disk.exists("data/hh/3/1.hints")).isTrue();
     }
+
+    @Test
+    void blockFilesWithoutAManifestStayForTheirOwnerToo() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.store(60);
+        fixture.restart();
+        fixture.engine.close();
+        fixture.disk.remove(ShardList.NAME);
+        fixture.disk.remove(fixture.dataFolder() + "/manifest");
+        fixture.scheduler.forget();
+        fixture.open();
+        fixture.store(10);
+        fixture.restart();
+        fixture.assertHolds();
+    }
 }

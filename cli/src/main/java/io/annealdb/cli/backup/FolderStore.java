@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -24,15 +26,13 @@ public final class FolderStore implements BackupStore {
 
     @Override
     public List<String> list(String folder) throws IOException {
-        Path path = root.resolve(folder);
-        if (!Files.isDirectory(path)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(path)) {
+        try (Stream<Path> files = Files.list(root.resolve(folder))) {
             return files.map(file -> folder + "/" + file.getFileName())
                     .filter(name -> !name.endsWith(BESIDE))
                     .sorted()
                     .toList();
+        } catch (NoSuchFileException | NotDirectoryException none) {
+            return List.of();
         }
     }
 

@@ -17,6 +17,11 @@ public final class Pruning {
      */
     public static long run(BackupStore store, List<BackupManifest> all, Set<BackupManifest> kept)
             throws IOException {
+        if (all.isEmpty()
+                && store.list(StoredFile.folder()).stream().anyMatch(StoredFile::isPath)) {
+            throw new IOException(
+                    "there are files of backups, but no manifest in backups/. Nothing is removed, since it is unknown which are needed: put the manifests back, or complete a backup first.");
+        }
         for (BackupManifest backup : all) {
             if (!kept.contains(backup)) {
                 store.remove(backup.path());

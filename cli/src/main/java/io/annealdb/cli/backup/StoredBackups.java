@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -19,8 +21,10 @@ import java.util.function.Predicate;
  * @param whole the newest last; as {@link BackupManifest#outline}s, since hundreds of manifests of
  *     thousands of shards fill a heap
  * @param damaged what is wrong with each other manifest, by its path
+ * @param copied names of those whose manifest lies there under another name too, or alone
  */
-public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String> damaged) {
+public record StoredBackups(
+        List<BackupManifest> whole, SortedMap<String, String> damaged, Set<String> copied) {
     public static StoredBackups in(BackupStore store) throws IOException {
         return read(store, BackupManifest.paths(store), backup -> false);
     }
@@ -30,13 +34,15 @@ public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String
         return read(store, BackupManifest.paths(store), backup -> backup.part().isEmpty());
     }
 
-    /** The one of that name, or none. */
+    /**
+     * The one of that name; where its manifest is not in its place, all: one may be a copy of it.
+     */
     public static StoredBackups namedIn(BackupStore store, String name) throws IOException {
         List<String> paths =
                 BackupManifest.paths(store).stream()
                         .filter(BackupManifest.pathOf(name)::equals)
                         .toList();
-        return read(store, paths, backup -> true);
+        return paths.isEmpty() ? in(store) : read(store, paths, backup -> true);
     }
 
     /**
@@ -48,13 +54,16 @@ public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String
             throws IOException {
         List<BackupManifest> whole = new ArrayList<>();
         SortedMap<String, String> damaged = new TreeMap<>();
+        Set<String> copied = new HashSet<>();
         Map<StoredShard, StoredShard> shared = new HashMap<>();
         for (String path : Lists.reverse(paths)) {
             try {
                 BackupManifest backup = BackupManifest.read(store, path);
                 boolean inItsPlace = path.equals(backup.path()); // else a copy that somebody keeps
                 whole.add(inItsPlace ? backup.outline(shared) : backup);
-                if (inItsPlace && oldest.test(backup)) {
+                if (!inItsPlace) {
+                    copied.add(backup.name());
+                } else if (oldest.test(backup)) {
                     break;
                 }
             } catch (BackupManifest.DamagedException e) {
@@ -62,7 +71,14 @@ public record StoredBackups(List<BackupManifest> whole, SortedMap<String, String
             }
         }
         whole.sort(Comparator.comparing(BackupManifest::begun));
-        return new StoredBackups(whole, damaged);
+        return new StoredBackups(whole, damaged, copied);
+    }
+
+    /** Those that a rule keeps, and those of whose manifest somebody keeps a copy. */
+    public Set<BackupManifest> kept(KeepRule rule) {
+        Set<BackupManifest> kept = new HashSet<>(rule.kept(whole));
+        whole.stream().filter(backup -> copied.contains(backup.name())).forEach(kept::add);
+        return kept;
     }
 
     public Optional<BackupManifest> named(String name) {

@@ -59,7 +59,7 @@ final class BackupPruneCommand implements Callable<Integer> {
                             + " put a whole copy back, or remove it and so give that backup up.");
         }
         List<BackupManifest> all = stored.whole();
-        Set<BackupManifest> kept = rule.kept(all);
+        Set<BackupManifest> kept = stored.kept(rule);
         long bytes = Pruning.run(store, all, kept);
         context.terminal()
                 .print(

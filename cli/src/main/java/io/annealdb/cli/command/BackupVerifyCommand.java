@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +34,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         StoredBackups backups =
                 options.isNamed()
-                        ? new StoredBackups(List.of(options.chosen()), new TreeMap<>())
+                        ? new StoredBackups(List.of(options.chosen()), new TreeMap<>(), Set.of())
                         : StoredBackups.in(options.store());
         List<String> wrong = new ArrayList<>(backups.damaged().values());
         wrong.addAll(

@@ -1,6 +1,7 @@
 package io.annealdb.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.cli.backup.BackupManifest.StoredFile;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
@@ -108,5 +109,28 @@ class StoredBackupsTest {
                 .map(BackupManifest::name)
                 .contains("2026-01-03T00:00:00Z");
         assertThat(StoredBackups.namedIn(new FolderStore(folder), first.name()).whole()).hasSize(1);
+    }
+
+    @Test
+    void aCopyOfAManifestKeepsItsBackup() throws IOException {
+        Files.copy(folder.resolve(saved(1, "").path()), folder.resolve("backups/kept.json"));
+        saved(2, "");
+        saved(3, "");
+        StoredBackups all = stored();
+        Pruning.run(new FolderStore(folder), all.whole(), all.kept(new KeepRule("1d")));
+        assertThat(stored().whole())
+                .map(backup -> backup.name().substring(8, 10))
+                .containsExactly("01", "01", "03");
+    }
+
+    @Test
+    void withoutAnyManifestNothingIsPruned() throws IOException {
+        Path file =
+                Files.createFile(
+                        Files.createDirectory(folder.resolve("files"))
+                                .resolve("0000abcd-77.block"));
+        assertThatThrownBy(() -> Pruning.run(new FolderStore(folder), List.of(), Set.of()))
+                .hasMessageContaining("no manifest");
+        assertThat(file).exists();
     }
 }

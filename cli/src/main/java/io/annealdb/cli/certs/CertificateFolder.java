@@ -159,10 +159,11 @@ public final class CertificateFolder {
     private Signed sign(Role role, String name, List<String> addresses) throws IOException {
         KeyFiles files = files(folder, name);
         PublicKey key;
+        if (Files.exists(files.chain())) { // also where its key was moved elsewhere
+            revocations.replaced(KeyFiles.certificates(files.chain()).get(0), clock.instant());
+        }
         if (Files.exists(files.key()) && Files.exists(files.chain())) {
-            X509Certificate former = files.read().chain().get(0);
-            revocations.replaced(former, clock.instant());
-            key = former.getPublicKey();
+            key = files.read().chain().get(0).getPublicKey();
         } else {
             KeyPair keys = Authority.newKeys();
             write(files.key(), keys.getPrivate());

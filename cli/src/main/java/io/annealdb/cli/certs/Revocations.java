@@ -55,7 +55,7 @@ final class Revocations {
                 : List.of();
     }
 
-    /** Adds all certificates of a key to the list. */
+    /** Adds all certificates of a name to the list, whatever their keys. */
     Path revoke(X509Certificate newest, Instant now) throws IOException {
         X509CRL former =
                 RevokedCertificates.read(list, List.of(authority.certificate())).lists().get(0);
@@ -68,7 +68,10 @@ final class Revocations {
                                     each.getSerialNumber(), each.getRevocationDate().toInstant()));
         }
         Stream.concat(Stream.of(newest), replaced().stream())
-                .filter(each -> each.getPublicKey().equals(newest.getPublicKey()))
+                .filter(
+                        each ->
+                                each.getSubjectX500Principal()
+                                        .equals(newest.getSubjectX500Principal()))
                 .forEach(each -> revoked.putIfAbsent(each.getSerialNumber(), now));
         PemFile.write(list, false, authority.revoke(revoked, now));
         return list;

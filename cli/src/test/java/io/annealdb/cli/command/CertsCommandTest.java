@@ -97,6 +97,20 @@ class CertsCommandTest {
         assertThat(list.isRevoked(read("data-1").chain().get(0))).isFalse();
     }
 
+    @Test
+    void aCertificateWhoseKeyWasMovedAwayIsRevokedWithItsSuccessor() throws Exception {
+        CertificateFolder folder = folder(dir);
+        folder.node("data-1", List.of());
+        X509Certificate moved = read("data-1").chain().get(0);
+        Files.delete(dir.resolve("data-1.key"));
+        folder.node("data-1", List.of());
+        folder.revoke("data-1");
+        try (InputStream in = Files.newInputStream(dir.resolve("revoked.crl"))) {
+            assertThat(CertificateFactory.getInstance("X.509").generateCRL(in).isRevoked(moved))
+                    .isTrue();
+        }
+    }
+
     private static CertificateFolder folder(Path dir) throws IOException {
         return CertificateFolder.open(
                 dir, InstantSource.system(), new Random(1), Duration.ofDays(1));

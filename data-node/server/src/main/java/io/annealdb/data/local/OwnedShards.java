@@ -243,10 +243,11 @@ public final class OwnedShards {
                         .map(DatabaseInfo::id)
                         .toList()
                         .equals(image.databases().stream().map(DatabaseInfo::id).toList());
-        if (before.version() == 0 || !sameDatabases || mayHoldDropped(before, image)) {
+        if (before.version() == 0
+                || !sameDatabases
+                || mayHoldDropped(before, image)
+                || unowned.removeSetAside(image)) {
             drop(image);
-        } else {
-            unowned.removeSetAside(image);
         }
         followed = opened ? image : ClusterImage.EMPTY;
     }

@@ -31,6 +31,9 @@ final class UnownedShards {
     /** Each takes some 25 ms, and others wait for the caller: new shards, for instance. */
     private static final int DROPPED_AT_ONCE = 4;
 
+    /** Of those that are set aside, which takes an fsync or two each. */
+    private static final int REMOVED_AT_ONCE = 16;
+
     private final Engine engine;
     private final NodeId self;
 
@@ -57,7 +60,9 @@ final class UnownedShards {
                 dropped += drop(spec.id(), image.isSetAside(spec.id())) ? 1 : 0;
             }
         }
-        removeSetAside(image);
+        if (removeSetAside(image)) {
+            return true;
+        }
         held.removeAll(image.databases().stream().map(db -> db.name()).collect(Collectors.toSet()));
         held.removeAll(heldHere().stream().map(ShardSpec::database).collect(Collectors.toSet()));
         for (String database : held) {
@@ -92,14 +97,18 @@ final class UnownedShards {
         }
     }
 
-    /** Removes for good what was set aside and is wanted back by nobody. */
-    void removeSetAside(ClusterImage image) {
-        dropOrphans(image);
-        giveUpDropped(image);
+    /**
+     * Removes for good what was set aside and is wanted back by nobody, a few shards a call.
+     *
+     * @return whether more may be left
+     */
+    boolean removeSetAside(ClusterImage image) {
+        return dropOrphans(image, REMOVED_AT_ONCE) || giveUpDropped(image);
     }
 
     /** Those whose time is over, and those that came back to other owners. */
-    private void giveUpDropped(ClusterImage image) {
+    private boolean giveUpDropped(ClusterImage image) {
+        int removed = 0;
         for (ShardId id : engine.dropped()) {
             boolean comesBack =
                     image.shard(id).flatMap(place -> place.shard().owner(self)).isPresent();
@@ -107,11 +116,15 @@ final class UnownedShards {
                 try {
                     engine.drop(id);
                     LOG.info("Shard {} is gone for good: it was dropped long enough ago.", id);
+                    if (++removed == REMOVED_AT_ONCE) {
+                        return true;
+                    }
                 } catch (IOException | RuntimeException e) {
                     LOG.error("dropped shard {} cannot be removed: {}", id, e.toString());
                 }
             }
         }
+        return false;
     }
 
     /** All shards of this folder that are not set aside. */
@@ -121,19 +134,27 @@ final class UnownedShards {
         return all;
     }
 
-    private void dropOrphans(ClusterImage image) {
+    /** Whether it has stopped after so many. */
+    private boolean dropOrphans(ClusterImage image, int most) {
+        int removed = 0;
         try {
             for (ShardId id : engine.orphans().keySet()) {
                 if (image.hasDropped(id)) {
                     engine.drop(id);
+                    removed++;
                 } else if (isCertifiedWithoutIt(image, id)) {
                     engine.dropOrphans(id);
                     LOG.info("Removed orphans of shard {}: its owners have a certificate.", id);
+                    removed++;
+                }
+                if (removed == most) {
+                    return true;
                 }
             }
         } catch (IOException e) {
             LOG.error("orphans cannot be dropped: {}", e.toString());
         }
+        return false;
     }
 
     /**
@@ -175,7 +196,7 @@ final class UnownedShards {
                 }
             }
         }
-        dropOrphans(confirmed);
+        dropOrphans(confirmed, Integer.MAX_VALUE);
     }
 
     /** Meta has heard since the owners changed that all of them hold the same. */

@@ -87,7 +87,22 @@ class OwnedShardsTest {
     }
 
     @Test
-    void veryManyShardsAreDroppedAFewAtATime() throws IOException {
+    void veryManyThatWereSetAsideAreRemovedAFewAtATime() throws IOException {
+        ImageProto.Builder many = fortyShards();
+        shards.follow(ClusterImage.fromProto(many.build()));
+        for (int number = 10; number < 50; number++) {
+            engine.keepDropped(new ShardId(number));
+        }
+        many.getDatabasesBuilder(0).getPoliciesBuilder(0).clearGroups();
+        assertThat(shards.follow(ClusterImage.fromProto(many.setVersion(8).build()))).isTrue();
+        assertThat(engine.dropped()).hasSizeBetween(1, 39);
+        while (shards.dropMore()) {
+            assertThat(engine.dropped()).hasSizeLessThan(39);
+        }
+        assertThat(engine.dropped()).isEmpty();
+    }
+
+    private ImageProto.Builder fortyShards() {
         ImageProto.Builder many = image(0, 1).toProto().toBuilder().setNextShardId(100);
         RetentionPolicyProto.Builder policy =
                 many.getDatabasesBuilder(0).getPoliciesBuilder(0).clearGroups();
@@ -104,6 +119,12 @@ class OwnedShardsTest {
                                             .setGridBuckets(64)
                                             .addOwners(OwnerProto.newBuilder().setNodeId(1))));
         }
+        return many;
+    }
+
+    @Test
+    void veryManyShardsAreDroppedAFewAtATime() throws IOException {
+        ImageProto.Builder many = fortyShards();
         assertThat(shards.follow(ClusterImage.fromProto(many.build()))).isFalse();
         assertThat(engine.shards()).hasSize(40);
 

@@ -8,7 +8,6 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.disk.Directory;
-import io.annealdb.storage.disk.FolderBytes;
 import io.annealdb.storage.log.ChecksummedFile;
 import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.shard.ShardFolders;
@@ -53,6 +52,7 @@ final class DroppedFolders {
     private record Note(boolean goes, long at, ShardList.Entry entry) {}
 
     private final Directory root;
+    private final MeasuredFolders measured;
     private final Map<ShardId, Note> notes = new TreeMap<>(); // under this object's lock
 
     /** Those whose note is damaged: kept as they are until they are given up. */
@@ -63,6 +63,7 @@ final class DroppedFolders {
 
     private DroppedFolders(Directory root) {
         this.root = root;
+        this.measured = new MeasuredFolders(root);
     }
 
     /**
@@ -141,6 +142,7 @@ final class DroppedFolders {
         root.makeFolder(folder(id));
         note(new Note(false, nowMillis, entry));
         moveHere(entry.spec());
+        measured.forget(folder(id));
     }
 
     /**
@@ -219,6 +221,7 @@ final class DroppedFolders {
             notes.remove(id);
             unreadable.remove(id);
             leftovers.add(id);
+            measured.forget(folder(id));
         }
         for (ShardId left : List.copyOf(leftovers)) {
             removeRest(left);
@@ -240,7 +243,7 @@ final class DroppedFolders {
     Map<ShardId, Long> bytes() throws IOException {
         Map<ShardId, Long> all = new TreeMap<>();
         for (ShardId id : ids()) {
-            all.put(id, FolderBytes.under(root, folder(id)));
+            all.put(id, measured.bytes(folder(id)));
         }
         return all;
     }

@@ -2,7 +2,6 @@ package io.annealdb.storage.engine;
 
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.disk.Directory;
-import io.annealdb.storage.disk.FolderBytes;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,9 +14,11 @@ final class OrphanFolders {
     private static final String FOLDER = "orphans";
 
     private final Directory root;
+    private final MeasuredFolders measured;
 
     OrphanFolders(Directory root) {
         this.root = root;
+        this.measured = new MeasuredFolders(root);
     }
 
     /** Moves the two folders of a shard here; those that are not there are not missed. */
@@ -32,6 +33,7 @@ final class OrphanFolders {
         root.makeFolder(folder(shard, number));
         move(dataFolder, folder(shard, number), "data");
         move(logFolder, folder(shard, number), "wal");
+        measured.forget(folder(shard, number));
     }
 
     private static String folder(ShardId shard, int number) {
@@ -52,7 +54,7 @@ final class OrphanFolders {
         for (String name : root.list(FOLDER)) {
             long id = shardOf(name);
             if (id > 0) {
-                all.merge(new ShardId(id), FolderBytes.under(root, FOLDER + "/" + name), Long::sum);
+                all.merge(new ShardId(id), measured.bytes(FOLDER + "/" + name), Long::sum);
             }
         }
         return all;
@@ -71,6 +73,7 @@ final class OrphanFolders {
         for (String name : root.list(FOLDER)) {
             if (shardOf(name) == shard.value()) {
                 root.remove(FOLDER + "/" + name);
+                measured.forget(FOLDER + "/" + name);
             }
         }
     }

@@ -8,6 +8,7 @@ import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.roots.GatherOrder;
 import io.annealdb.repair.roots.Gathering;
+import io.annealdb.repair.roots.PlannedRoots;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,15 +108,19 @@ public final class JobRun {
                     .ownersOf(repair.shard())
                     .ifPresent(owners -> asked.put(repair.shard(), owners));
         }
+        // Shards that are moved get a ring each: a fence would only cost their owners fsyncs here.
+        boolean allMove = asked.values().stream().noneMatch(owners -> owners.leaving().isEmpty());
+        long at = allMove ? 0 : tools.shards().watermark().at();
         Map<ShardId, Gathering> gathered =
-                tools.gatherer()
-                        .gather(GatherOrder.of(job.name(), tools.shards().watermark().at(), asked));
+                tools.gatherer().gather(GatherOrder.of(job.name(), at, asked));
         Map<ShardRepair, Gathering> answers = new LinkedHashMap<>();
         for (ShardRepair repair : next) {
             Gathering answer = gathered.get(repair.shard());
             if (answer != null) {
                 // Else the ring looks first whether it may begin, or whether an owner may go.
-                if (repair.plannedRoots() == 0 && answer.owners().leaving().isEmpty()) {
+                long planned = repair.plannedRoots();
+                boolean asPlanned = planned == 0 || planned == PlannedRoots.of(answer.roots());
+                if (asPlanned && answer.owners().leaving().isEmpty()) {
                     answers.put(repair, answer);
                 }
                 tools.promise().looked(job, repair.shard(), answer);

@@ -10,6 +10,7 @@ import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.roots.Certifier;
 import io.annealdb.repair.roots.RingEnds;
 import io.annealdb.repair.roots.RootGatherer;
+import java.util.HashSet;
 import java.util.Optional;
 
 /**
@@ -59,6 +60,7 @@ public final class RepairCoordinator {
                         ends,
                         new JobPromise(jobId, shards, journal, times.hopTimeout()),
                         new AwaitedOwners(times, sleeper),
+                        new HashSet<>(),
                         sleeper,
                         times));
     }

@@ -100,6 +100,12 @@ record RingPlan(List<HopReport> reports, int ringStart) {
         return new RingPlan(replaced, ringStart);
     }
 
+    /** The reason stands once: a job keeps the hops of thousands of shards. */
+    RingPlan abandonedAt(int index, String why) {
+        return with(index, ended(reports.get(index), HopPhase.ABANDONED, why))
+                .endedAs(HopPhase.ABANDONED, "a hop before it failed");
+    }
+
     private static HopReport ended(HopReport hop, HopPhase phase, String why) {
         return phase == HopPhase.SKIPPED ? hop.foundEqual() : hop.transitionTo(phase, why);
     }

@@ -1,5 +1,6 @@
 package io.annealdb.repair.coordinator;
 
+import io.annealdb.points.NodeId;
 import io.annealdb.repair.compare.Sleeper;
 import io.annealdb.repair.job.JobJournal;
 import io.annealdb.repair.owner.Owners;
@@ -7,8 +8,13 @@ import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.roots.Certifier;
 import io.annealdb.repair.roots.RingEnds;
 import io.annealdb.repair.roots.RootGatherer;
+import java.util.Set;
 
-/** What the rings of one job work with; for one thread. */
+/**
+ * What the rings of one job work with; for one thread.
+ *
+ * @param refusing nodes to which a hop was given up, and that have taken nothing since
+ */
 record RingTools(
         long jobId,
         Owners owners,
@@ -21,5 +27,6 @@ record RingTools(
         RingEnds ends,
         JobPromise promise,
         AwaitedOwners awaited,
+        Set<NodeId> refusing,
         Sleeper sleeper,
         CoordinatorTimes times) {}

@@ -290,6 +290,9 @@ final class ShardRing {
             log.info(
                     "{}: shard {} hop {} {}", job.name(), shard, notes.hop(report), report.phase());
             failedAttempts = 0;
+            if (report.phase() != HopPhase.SKIPPED) {
+                tools.refusing().remove(report.hop().to());
+            }
             RingPlan gone = plan.with(index, report);
             copies.fillAlong(gone);
             record.write(gone);
@@ -305,12 +308,16 @@ final class ShardRing {
             log.warn("{}: shard {} hop {}: {}", job.name(), shard, notes.hop(report), failed.why());
             record.write(plan.with(index, replanned(report, failed.why())));
             if (failedAttempts == times.hopAttempts()) {
-                record.write(record.plan().endedAs(HopPhase.ABANDONED, failed.why()));
+                tools.refusing().add(report.hop().to());
+                record.write(record.plan().abandonedAt(index, failed.why()));
                 giveUp(
                         "hop %s failed %d times: %s"
                                 .formatted(notes.hop(report), failedAttempts, failed.why()));
             } else {
-                tools.sleeper().sleep(times.backOff(failedAttempts));
+                // A full disk would cost each of thousands of shards the same pauses.
+                if (!tools.refusing().contains(report.hop().to())) {
+                    tools.sleeper().sleep(times.backOff(failedAttempts));
+                }
                 stage = Stage.GATHERING;
             }
         }

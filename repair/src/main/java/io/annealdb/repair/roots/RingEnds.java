@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class RingEnds {
     private static final Logger log = LoggerFactory.getLogger(RingEnds.class);
 
+    /** An owner opens each, and fsyncs twice, within the deadline of one call. */
+    private static final int LIFTED_AT_ONCE = 256;
+
     private final String repairId;
     private final Owners owners;
     private final Map<ShardId, Set<NodeId>> fences = new HashMap<>();
@@ -110,13 +113,23 @@ public final class RingEnds {
                                         byOwner.computeIfAbsent(owner, id -> new ArrayList<>())
                                                 .add(shard)));
         fences.clear();
-        byOwner.forEach(this::lift);
+        byOwner.forEach(
+                (owner, shards) -> {
+                    for (int from = 0; from < shards.size(); from += LIFTED_AT_ONCE) {
+                        List<ShardId> some =
+                                shards.subList(
+                                        from, Math.min(shards.size(), from + LIFTED_AT_ONCE));
+                        if (!lift(owner, some)) {
+                            return; // it would not answer for the others either
+                        }
+                    }
+                });
     }
 
-    private void lift(NodeId owner, List<ShardId> shards) {
+    private boolean lift(NodeId owner, List<ShardId> shards) {
         SortedMap<ShardId, Integer> whateverWasLost = new TreeMap<>();
         shards.forEach(shard -> whateverWasLost.put(shard, 0));
-        tell(owner, whateverWasLost, false, Optional.empty());
+        return tell(owner, whateverWasLost, false, Optional.empty());
     }
 
     private boolean tell(

@@ -252,6 +252,53 @@ class RepairCoordinatorTest {
     }
 
     @Test
+    void aNodeThatRefusesAllCostsPausesForOneShardAlone() {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.write(0, 10, 1);
+        for (int more = 100; more < 120; more++) {
+            cluster.addShard(new ShardId(more), 2);
+            cluster.write(new ShardId(more), 1);
+        }
+        cluster.failing(
+                order -> {
+                    throw new IllegalStateException("the disk is full");
+                });
+        cluster.startJob(1, false);
+        assertThat(cluster.run().shards())
+                .allMatch(shard -> shard.note().contains("the disk is full"));
+        assertThat(Duration.between(TestCluster.T0, cluster.now))
+                .isLessThan(Duration.ofSeconds(20));
+        assertThat(cluster.repair().hops())
+                .filteredOn(hop -> hop.note().contains("the disk is full"))
+                .hasSize(1);
+    }
+
+    @Test
+    void equalShardsOfAPlanAreCertifiedTogether() throws Exception {
+        TestCluster cluster = TestCluster.of(3);
+        for (int more = 100; more < 110; more++) {
+            cluster.addShard(new ShardId(more), 3);
+        }
+        cluster.startPlannedJob(cluster.plannedRoots());
+        assertThat(cluster.run().certified()).isTrue();
+        assertThat(cluster.commits).hasSize(1);
+    }
+
+    @Test
+    void shardsThatMoveAreNotFencedBeforeTheirRings() throws Exception {
+        TestCluster cluster = threeThatDiffer();
+        cluster.leaving = Set.of(new NodeId(3));
+        cluster.startJob(1, false);
+        JobRun run = cluster.coordinator().begin(1);
+        int[] asked = {0};
+        cluster.whileAsked(() -> asked[0]++);
+        while (asked[0] == 0) {
+            run.step();
+        }
+        assertThat(cluster.fences()).isEmpty();
+    }
+
+    @Test
     void aPassingFailureIsTriedAgainAndCountersStay() {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);

@@ -137,8 +137,19 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
 
     /** Stores one point, a million of them to a window. */
     void write(int point, Stamp stamp, int... nodes) {
+        write(SHARD, point, stamp, nodes);
+    }
+
+    /** Stores a point in another shard. */
+    void write(ShardId shard, int node) {
+        write(shard, 0, ModelReplica.stamp(1, 1), node);
+    }
+
+    private void write(ShardId shard, int point, Stamp stamp, int... nodes) {
         for (int node : nodes) {
-            copy(node)
+            copies.get(shard)
+                    .get(new NodeId(node))
+                    .replica
                     .put(
                             new ModelReplica.Place(
                                     SeriesKey.of("m", Map.of()),

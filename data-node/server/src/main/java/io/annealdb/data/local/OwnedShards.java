@@ -16,7 +16,9 @@ import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardSpec;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,9 @@ public final class OwnedShards {
         LateOutcome into(Shard shard) throws IOException;
     }
 
+    /** Each takes five fsyncs, and a drain brings thousands in one image; writes wait for that. */
+    private static final int FILLED_AT_ONCE = 4;
+
     private final Engine engine;
     private final NodeId self;
     private final UnownedShards unowned;
@@ -62,6 +67,9 @@ public final class OwnedShards {
      * Whether a shard was opened since all were looked at, or one was left that meta has dropped.
      */
     private volatile boolean dropsUnchecked;
+
+    /** Shards that are to be filled here, and have no folders yet. Who needs one makes it. */
+    private final Deque<ShardId> toFill = new ArrayDeque<>();
 
     public OwnedShards(Engine engine, NodeId self) {
         this.engine = engine;
@@ -136,25 +144,37 @@ public final class OwnedShards {
     /**
      * Opens what is owned and not open yet, drops what meta has dropped.
      *
-     * @return whether {@link #dropMore} must be called from now on
+     * @return whether {@link #followMore} must be called from now on
      */
     public synchronized boolean follow(ClusterImage image) {
-        boolean before = dropping.isPresent();
+        boolean before = hasMore();
         dropping = Optional.empty();
         take(image);
-        return dropping.isPresent() && !before;
+        return hasMore() && !before;
+    }
+
+    private boolean hasMore() {
+        return dropping.isPresent() || !toFill.isEmpty();
     }
 
     /**
-     * Drops some more of very many shards.
+     * Drops some more of very many shards, and makes some more of those to be filled.
      *
      * @return whether it must be called again
      */
-    public synchronized boolean dropMore() {
+    public synchronized boolean followMore() {
         Optional<ClusterImage> image = dropping;
         dropping = Optional.empty();
         image.ifPresent(this::drop);
-        return dropping.isPresent();
+        for (int made = 0; made < FILLED_AT_ONCE && !toFill.isEmpty(); made++) {
+            Optional<ShardPlace> place =
+                    followed.shard(toFill.remove())
+                            .filter(some -> some.shard().owner(self).isPresent());
+            if (place.isPresent() && !opens(followed, place.get())) {
+                followed = ClusterImage.EMPTY; // the next image has all looked at again
+            }
+        }
+        return hasMore();
     }
 
     /**
@@ -198,10 +218,10 @@ public final class OwnedShards {
     /**
      * Sets aside again what {@link #intoDropped} has opened; to be called now and then.
      *
-     * @return whether {@link #dropMore} must be called from now on
+     * @return whether {@link #followMore} must be called from now on
      */
     public synchronized boolean dropReopened() {
-        if (!reopened || followed.version() == 0 || dropping.isPresent()) {
+        if (!reopened || followed.version() == 0 || hasMore()) {
             return false;
         }
         reopened = false;
@@ -212,6 +232,9 @@ public final class OwnedShards {
     private void take(ClusterImage image) {
         ClusterImage before = engine.unopened().isEmpty() ? followed : ClusterImage.EMPTY;
         followed = ClusterImage.EMPTY;
+        if (before.version() == 0) {
+            toFill.clear(); // all are looked at again
+        }
         if (image.removedNode(self).isPresent()) {
             LOG.error(
                     "Node {} was removed from the cluster: no other node takes its calls. Stop it;"
@@ -229,13 +252,15 @@ public final class OwnedShards {
         List<ShardPlace> placed = placedSince(before, image);
         begin(image, placed);
         boolean opened = true;
+        int filled = 0;
         for (ShardPlace place : placed) {
-            try {
-                releaseIfRenamed(place);
-                open(image, place);
-            } catch (IOException | RuntimeException e) {
-                opened = false;
-                LOG.error("shard {} cannot be opened: {}", place.shard().id(), e.toString());
+            ShardId id = place.shard().id();
+            if (isFilledAt(self, image, id)
+                    && engine.shard(id).isEmpty()
+                    && ++filled > FILLED_AT_ONCE) {
+                toFill.add(id);
+            } else {
+                opened &= opens(image, place);
             }
         }
         boolean sameDatabases =
@@ -250,6 +275,17 @@ public final class OwnedShards {
             drop(image);
         }
         followed = opened ? image : ClusterImage.EMPTY;
+    }
+
+    private boolean opens(ClusterImage image, ShardPlace place) {
+        try {
+            releaseIfRenamed(place);
+            open(image, place);
+            return true;
+        } catch (IOException | RuntimeException e) {
+            LOG.error("shard {} cannot be opened: {}", place.shard().id(), e.toString());
+            return false;
+        }
     }
 
     /**

@@ -81,13 +81,13 @@ final class NodeUpkeep implements Closeable {
     /** Opens, closes and drops shards as an image says. */
     void followShards(ClusterImage image) {
         if (shards.follow(image)) {
-            around.scheduler().execute(this::dropMoreShards);
+            around.scheduler().execute(this::followMoreShards);
         }
     }
 
-    private void dropMoreShards() {
-        if (!closed && shards.dropMore()) {
-            around.scheduler().after(BETWEEN_DROPS, this::dropMoreShards);
+    private void followMoreShards() {
+        if (!closed && shards.followMore()) {
+            around.scheduler().after(BETWEEN_DROPS, this::followMoreShards);
         }
     }
 
@@ -101,7 +101,7 @@ final class NodeUpkeep implements Closeable {
         held.tell(images.image());
         hints.follow(images.image());
         if (shards.dropReopened()) {
-            around.scheduler().execute(this::dropMoreShards);
+            around.scheduler().execute(this::followMoreShards);
         }
         debts.keepRefused();
         debts.noneLaterThan(around.clock().millis());

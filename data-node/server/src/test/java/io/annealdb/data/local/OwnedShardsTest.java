@@ -9,6 +9,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.OwnerProto;
+import io.annealdb.proto.OwnerStateProto;
 import io.annealdb.proto.RetentionPolicyProto;
 import io.annealdb.proto.ShardGroupProto;
 import io.annealdb.proto.ShardProto;
@@ -96,10 +97,31 @@ class OwnedShardsTest {
         many.getDatabasesBuilder(0).getPoliciesBuilder(0).clearGroups();
         assertThat(shards.follow(ClusterImage.fromProto(many.setVersion(8).build()))).isTrue();
         assertThat(engine.dropped()).hasSizeBetween(1, 39);
-        while (shards.dropMore()) {
+        while (shards.followMore()) {
             assertThat(engine.dropped()).hasSizeLessThan(39);
         }
         assertThat(engine.dropped()).isEmpty();
+    }
+
+    @Test
+    void veryManyThatAreToBeFilledAreMadeAFewAtATime() throws IOException {
+        ImageProto.Builder many = fortyShards();
+        for (ShardGroupProto.Builder group :
+                many.getDatabasesBuilder(0).getPoliciesBuilder(0).getGroupsBuilderList()) {
+            group.getShardsBuilder(0).getOwnersBuilder(0).setState(OwnerStateProto.FILLING);
+        }
+        ClusterImage image = ClusterImage.fromProto(many.build());
+        assertThat(shards.follow(image)).isTrue();
+        assertThat(engine.shards()).hasSizeBetween(1, 9);
+        Shard neededAtOnce = shards.open(image, image.shard(new ShardId(49)).orElseThrow());
+        while (shards.followMore()) {
+            assertThat(engine.shards()).hasSizeLessThanOrEqualTo(40);
+        }
+        assertThat(engine.shards())
+                .hasSize(40)
+                .extracting(Shard::health)
+                .containsOnly(neededAtOnce.health())
+                .doesNotContain(ShardHealth.WHOLE);
     }
 
     private ImageProto.Builder fortyShards() {
@@ -134,7 +156,7 @@ class OwnedShardsTest {
         assertThat(shards.follow(ClusterImage.fromProto(many.setVersion(9).build())))
                 .as("who drops the others does so already")
                 .isFalse();
-        while (shards.dropMore()) {
+        while (shards.followMore()) {
             assertThat(engine.shards()).isNotEmpty();
         }
         assertThat(engine.shards()).isEmpty();

@@ -243,7 +243,11 @@ public final class ShardOpening {
                 openLog(
                         remaining.firstSegment(),
                         () -> new LogReplay(cache, types, services.index(), this::damaged));
-        foundFiles.sweep(remaining, known != ShardHealth.WHOLE || missing || !damage.isEmpty());
+        boolean lost =
+                missing
+                        || !damage.isEmpty()
+                        || !services.journal().lost(spec.id(), place).isEmpty();
+        foundFiles.sweep(remaining, lost || known != ShardHealth.WHOLE);
         ShardFiles files = new ShardFiles(directory, dataFolder, remaining, opened);
         ShardState shard =
                 new ShardState(

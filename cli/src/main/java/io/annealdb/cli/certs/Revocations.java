@@ -55,7 +55,7 @@ final class Revocations {
                 : List.of();
     }
 
-    /** Adds all certificates of a name to the list, whatever their keys. */
+    /** Adds all certificates of a name, and of its key, to the list. */
     Path revoke(X509Certificate newest, Instant now) throws IOException {
         X509CRL former =
                 RevokedCertificates.read(list, List.of(authority.certificate())).lists().get(0);
@@ -70,8 +70,9 @@ final class Revocations {
         Stream.concat(Stream.of(newest), replaced().stream())
                 .filter(
                         each ->
-                                each.getSubjectX500Principal()
-                                        .equals(newest.getSubjectX500Principal()))
+                                each.getPublicKey().equals(newest.getPublicKey())
+                                        || each.getSubjectX500Principal()
+                                                .equals(newest.getSubjectX500Principal()))
                 .forEach(each -> revoked.putIfAbsent(each.getSerialNumber(), now));
         PemFile.write(list, false, authority.revoke(revoked, now));
         return list;

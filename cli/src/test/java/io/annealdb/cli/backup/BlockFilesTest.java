@@ -7,7 +7,6 @@ import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,7 @@ class BlockFilesTest {
                 List.of(new StoredShard(1, "db", "rp", 0, 9, List.of(file), List.of(), 1, null));
         files.requireStillThere(shards);
 
-        Pruning.run(store, List.of(), Set.of());
+        store.remove(file.path());
 
         assertThatThrownBy(() -> files.requireStillThere(shards))
                 .hasMessageContaining("no prune meanwhile");

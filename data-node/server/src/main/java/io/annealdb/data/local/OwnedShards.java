@@ -71,6 +71,9 @@ public final class OwnedShards {
     /** Shards that are to be filled here, and have no folders yet. Who needs one makes it. */
     private final Deque<ShardId> toFill = new ArrayDeque<>();
 
+    /** The last image that has placed shards here, also if some could not be opened. */
+    private ClusterImage taken = ClusterImage.EMPTY;
+
     public OwnedShards(Engine engine, NodeId self) {
         this.engine = engine;
         this.self = self;
@@ -168,9 +171,9 @@ public final class OwnedShards {
         image.ifPresent(this::drop);
         for (int made = 0; made < FILLED_AT_ONCE && !toFill.isEmpty(); made++) {
             Optional<ShardPlace> place =
-                    followed.shard(toFill.remove())
+                    taken.shard(toFill.remove())
                             .filter(some -> some.shard().owner(self).isPresent());
-            if (place.isPresent() && !opens(followed, place.get())) {
+            if (place.isPresent() && !opens(taken, place.get())) {
                 followed = ClusterImage.EMPTY; // the next image has all looked at again
             }
         }
@@ -232,6 +235,7 @@ public final class OwnedShards {
     private void take(ClusterImage image) {
         ClusterImage before = engine.unopened().isEmpty() ? followed : ClusterImage.EMPTY;
         followed = ClusterImage.EMPTY;
+        taken = ClusterImage.EMPTY;
         if (before.version() == 0) {
             toFill.clear(); // all are looked at again
         }
@@ -249,6 +253,7 @@ public final class OwnedShards {
                     self);
             return;
         }
+        taken = image;
         List<ShardPlace> placed = placedSince(before, image);
         begin(image, placed);
         boolean opened = true;
@@ -356,8 +361,8 @@ public final class OwnedShards {
     }
 
     /**
-     * The list of this folder names each shard below that number that an image places here; 0 if
-     * the image does not know this folder.
+     * The list of this folder names each shard below that number that an image places here, unless
+     * it is to be filled; 0 if the image does not know this folder.
      */
     long heldBelow(ClusterImage image) {
         if (image.dataNode(self).filter(this::isOwnFolder).isEmpty()) {
@@ -368,6 +373,7 @@ public final class OwnedShards {
         return image.shardsOf(self).stream()
                 .map(place -> place.shard().id())
                 .filter(id -> engine.shard(id).isEmpty() && !unopened.contains(id))
+                .filter(id -> !isFilledAt(self, image, id)) // it begins as missing in any case
                 .mapToLong(ShardId::value)
                 .min()
                 .orElse(image.next().shard());

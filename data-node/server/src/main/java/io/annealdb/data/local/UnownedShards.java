@@ -60,9 +60,6 @@ final class UnownedShards {
                 dropped += drop(spec.id(), image.isSetAside(spec.id())) ? 1 : 0;
             }
         }
-        if (removeSetAside(image)) {
-            return true;
-        }
         held.removeAll(image.databases().stream().map(db -> db.name()).collect(Collectors.toSet()));
         held.removeAll(heldHere().stream().map(ShardSpec::database).collect(Collectors.toSet()));
         for (String database : held) {
@@ -72,7 +69,7 @@ final class UnownedShards {
                 LOG.error("database {} cannot be dropped: {}", database, e.toString());
             }
         }
-        return false;
+        return removeSetAside(image);
     }
 
     /** Whether this node holds a shard that meta has dropped. */

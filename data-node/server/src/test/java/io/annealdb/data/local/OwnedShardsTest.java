@@ -113,6 +113,7 @@ class OwnedShardsTest {
         ClusterImage image = ClusterImage.fromProto(many.build());
         assertThat(shards.follow(image)).isTrue();
         assertThat(engine.shards()).hasSizeBetween(1, 9);
+        assertThat(shards.heldBelow(image)).as("new shards count as held meanwhile").isEqualTo(100);
         Shard neededAtOnce = shards.open(image, image.shard(new ShardId(49)).orElseThrow());
         while (shards.followMore()) {
             assertThat(engine.shards()).hasSizeLessThanOrEqualTo(40);

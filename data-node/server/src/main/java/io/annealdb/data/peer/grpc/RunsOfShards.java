@@ -8,15 +8,17 @@ import java.util.List;
 
 /**
  * The runs of several shards in one stream: each shard's, then an empty run, then a {@link
- * ShardEnd}. A shard that fails, at once or half-way, says so there, and the next one follows. So
- * it does where its runs stand for further shards.
+ * ShardEnd}. A shard that fails, at once or half-way, says so there, and the next one follows. The
+ * end also names the shards that were merged into its runs.
  */
 final class RunsOfShards extends AbstractIterator<byte[]> implements AutoCloseable {
     private static final byte[] MARK = {};
 
     private final ShardQueue shards;
-    private final List<Long> taken =
-            new ArrayList<>(); // the shard that is read, and those merged with it
+
+    /** The shard that is read, and those merged with it. */
+    private final List<Long> taken = new ArrayList<>();
+
     private EncodedRuns runs; // null while no shard is being read
     private ShardEnd end; // null unless it comes next
 

@@ -118,9 +118,8 @@ public final class JobRun {
             Gathering answer = gathered.get(repair.shard());
             if (answer != null) {
                 // Else the ring looks first whether it may begin, or whether an owner may go.
-                long planned = repair.plannedRoots();
-                boolean asPlanned = planned == 0 || planned == PlannedRoots.of(answer.roots());
-                if (asPlanned && answer.owners().leaving().isEmpty()) {
+                if (PlannedRoots.areMet(repair.plannedRoots(), answer.roots())
+                        && answer.owners().leaving().isEmpty()) {
                     answers.put(repair, answer);
                 }
                 tools.promise().looked(job, repair.shard(), answer);

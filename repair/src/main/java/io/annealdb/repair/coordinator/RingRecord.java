@@ -47,8 +47,7 @@ final class RingRecord {
             return true;
         }
         planChecked = true;
-        long planned = repair.plannedRoots();
-        return planned == 0 || planned == PlannedRoots.of(gathering.roots());
+        return PlannedRoots.areMet(repair.plannedRoots(), gathering.roots());
     }
 
     /** Where a ring over these owners starts. */

@@ -36,4 +36,13 @@ public final class PlannedRoots {
     public static String line(OwnerRoot root) {
         return root.health() + " " + root.root().hex();
     }
+
+    /**
+     * Whether owners answer what a plan has noted of them.
+     *
+     * @param planned 0 without a plan, which any roots meet
+     */
+    public static boolean areMet(long planned, Map<NodeId, OwnerRoot> roots) {
+        return planned == 0 || planned == of(roots);
+    }
 }

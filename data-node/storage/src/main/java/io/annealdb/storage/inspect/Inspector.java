@@ -1,14 +1,10 @@
 package io.annealdb.storage.inspect;
 
 import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.engine.ShardList;
-import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.log.RecordScan;
-import io.annealdb.storage.log.ShardLog;
-import io.annealdb.storage.shard.ShardFolders;
 import io.annealdb.storage.shard.state.Manifest;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -18,11 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -41,12 +34,10 @@ public final class Inspector {
     /** Folders of a data folder in which names are those of databases and policies. */
     private static final Pattern OF_USERS_NAMES = Pattern.compile("(data|wal)(/[^/]+)?|series");
 
-    /** By the folder of a shard; read again only for a folder that is not in it. */
-    private final Map<String, Optional<GridGeometry>> grids = new HashMap<>();
-
     private final Directory root;
     private final BlockFileInspection blocks;
     private final LogInspection logs;
+    private final ListedShards listed;
     private final SmallFileInspection small;
 
     /**
@@ -55,6 +46,7 @@ public final class Inspector {
      */
     public Inspector(Directory root) {
         this.root = root;
+        this.listed = new ListedShards(root);
         this.blocks = new BlockFileInspection(root);
         this.logs = new LogInspection(root);
         this.small = new SmallFileInspection(root);
@@ -78,7 +70,7 @@ public final class Inspector {
 
     /** One block file of a shard that no list names, as of a backup. */
     public Inspection inspect(String path, GridGeometry grid) throws IOException {
-        grids.put(folderOf(path), Optional.of(grid));
+        listed.add(folderOf(path), grid);
         return inspect(path);
     }
 
@@ -109,61 +101,12 @@ public final class Inspector {
                 }
             }
             if (folder.isEmpty() && names.contains(ShardList.NAME)) {
-                found.addAll(lostShards());
-                lostJournal().ifPresent(found::add);
+                found.addAll(listed.lostShards());
+                listed.lostJournal().ifPresent(found::add);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Shards that the list of a data folder names and whose folder is gone. */
-    private List<FileReport> lostShards() throws IOException {
-        List<FileReport> lost = new ArrayList<>();
-        for (ShardList.Entry entry : listed().shards()) {
-            String path = ShardFolders.dataFolder(entry.spec()) + "/" + Manifest.NAME;
-            if (entry.hasFolders() && root.list(ShardFolders.dataFolder(entry.spec())).isEmpty()) {
-                Findings findings = new Findings(path, FileKind.MANIFEST);
-                findings.damaged(ShardList.NAME + " names the shard, but its folder is gone");
-                lost.add(findings.report());
-            }
-        }
-        return lost;
-    }
-
-    /** Segments of the journal that the list of shards counts on, and that are not there. */
-    private Optional<FileReport> lostJournal() throws IOException {
-        long first = listed().journalFrom();
-        OptionalLong gone =
-                first == 0 ? OptionalLong.empty() : ShardLog.firstGone(root, Journal.FOLDER, first);
-        if (gone.isEmpty() || listed().journalFrom() != first) { // a running node has moved on
-            return Optional.empty();
-        }
-        Findings findings = new Findings(Journal.FOLDER, FileKind.JOURNAL);
-        findings.damaged(
-                "segment " + gone.getAsLong() + " is gone, with rows that may be in no other file");
-        return Optional.of(findings.report());
-    }
-
-    private ShardList.Contents listed() throws IOException {
-        try {
-            return ShardList.read(root);
-        } catch (DamagedException | TooNewException | NoSuchFileException e) {
-            return ShardList.Contents.NONE; // said where the file itself is looked at
-        } catch (IOException e) {
-            requireBadRead(e);
-            return ShardList.Contents.NONE;
-        }
-    }
-
-    private Optional<GridGeometry> gridOf(String folder) throws IOException {
-        if (!grids.containsKey(folder)) {
-            grids.put(folder, Optional.empty());
-            for (ShardList.Entry entry : listed().shards()) {
-                grids.put(ShardFolders.dataFolder(entry.spec()), Optional.of(entry.spec().grid()));
-            }
-        }
-        return grids.get(folder);
     }
 
     /** A bad sector is damage of one file; that one is gone, or may not be opened, is thrown on. */
@@ -193,7 +136,7 @@ public final class Inspector {
         try {
             readHead(path, kind, findings);
             switch (kind.frame) {
-                case BLOCKS -> blocks.inspect(path, gridOf(folderOf(path)), findings);
+                case BLOCKS -> blocks.inspect(path, listed.gridOf(folderOf(path)), findings);
                 case SERIES -> new SeriesFileInspection(root).inspect(path, findings);
                 case RECORDS -> logs.inspect(path, kind, findings);
                 case WHOLE -> small.inspect(path, kind, findings);

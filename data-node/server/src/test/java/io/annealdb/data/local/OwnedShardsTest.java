@@ -116,7 +116,7 @@ class OwnedShardsTest {
         assertThat(shards.heldBelow(image)).as("new shards count as held meanwhile").isEqualTo(100);
         Shard neededAtOnce = shards.open(image, image.shard(new ShardId(49)).orElseThrow());
         while (shards.followMore()) {
-            assertThat(engine.shards()).hasSizeLessThanOrEqualTo(40);
+            assertThat(engine.shards()).hasSizeLessThan(40);
         }
         assertThat(engine.shards())
                 .hasSize(40)

@@ -246,15 +246,19 @@ class StatementExecutorTest {
                 .anyMatch(row -> row.contains("read as it is here: the folder is gone"));
     }
 
+    private long aWeekOfOtherNodes() throws Exception {
+        long time = 0;
+        while (cluster.group("db", time).contains(new NodeId(1))) {
+            time += WEEK;
+        }
+        return time;
+    }
+
     /** It says with what its rows come to whether it has the fields that it had before. */
     @Test
     void anAggregateAsksAShardElsewhereOnceAndSeesWhatFieldsItHasGot() throws Exception {
-        long week = -1;
-        List<NodeId> owners;
-        do {
-            owners = cluster.group("db", ++week * WEEK);
-        } while (owners.contains(new NodeId(1)));
-        long time = week * WEEK;
+        long time = aWeekOfOtherNodes();
+        List<NodeId> owners = cluster.group("db", time);
         String statement = "SELECT sum(v) FROM m WHERE time >= " + time;
         assertThat(cluster.run(statement)).isEmpty();
         owners.forEach(owner -> copy(owner).point("m", time, 7));
@@ -268,12 +272,8 @@ class StatementExecutorTest {
 
     @Test
     void aStatementThatIsReadLaterComputesNoTotalsUntilThen() throws Exception {
-        long week = -1;
-        List<NodeId> owners;
-        do {
-            owners = cluster.group("db", ++week * WEEK);
-        } while (owners.contains(new NodeId(1)));
-        long time = week * WEEK;
+        long time = aWeekOfOtherNodes();
+        List<NodeId> owners = cluster.group("db", time);
         owners.forEach(owner -> copy(owner).point("m", time, 7));
         String text = "SELECT sum(v) FROM m WHERE time >= " + time;
         cluster.run(text);

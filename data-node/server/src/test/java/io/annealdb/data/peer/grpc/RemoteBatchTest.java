@@ -175,6 +175,28 @@ class RemoteBatchTest {
         }
     }
 
+    @Test
+    void sumsOfFloatsComeShardByShard() throws IOException {
+        CallSpec.Aggregate sum =
+                new CallSpec.Aggregate(
+                        "sum", new ColumnRef("v", FieldType.FLOAT, false), 0, List.of(), 0);
+        Question.Totals floats =
+                new Question.Totals(
+                        TOTALS.series(),
+                        new Aggregation(List.of("shard"), List.of(sum), TOTALS.what().times()));
+        ServedCalls.Answer totals =
+                call -> floats.of(List.of(run((ShardId) call[0], 1)).iterator(), Holding.UNBOUNDED);
+        try (ServedCalls served = new ServedCalls("ask", totals);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, floats).orElseThrow()) {
+            for (ShardId shard : SHARDS) {
+                assertThat(batch.ask(shard, floats, false).keys())
+                        .toIterable()
+                        .map(key -> key.tagMap().get("shard"))
+                        .containsExactly(String.valueOf(shard.value()));
+            }
+        }
+    }
+
     /** For each shard the shards whose totals are in its answer, or why it has none. */
     private static List<String> groups(Peer.Batch batch) {
         return SHARDS.stream().map(shard -> groups(batch, shard)).toList();

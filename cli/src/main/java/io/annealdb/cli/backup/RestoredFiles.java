@@ -19,7 +19,6 @@ import java.util.zip.CRC32C;
 
 /** Brings the files of a backup into a shard. Damage in a file costs the blocks that it is in. */
 final class RestoredFiles {
-
     private final BackupStore store;
     private final Shard shard;
     private final String name;

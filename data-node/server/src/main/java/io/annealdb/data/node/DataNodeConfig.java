@@ -276,6 +276,7 @@ public record DataNodeConfig(
         return address;
     }
 
+    /** One with a port is enough to find the others. */
     private static List<String> metaServers(ConfigValues values) {
         List<String> servers = values.texts("meta.servers");
         if (!servers.isEmpty() && servers.stream().noneMatch(DataNodeConfig::hasPort)) {

@@ -212,7 +212,9 @@ public final class ShardLog implements Closeable {
         return numbers(directory, folder).anyMatch(number -> number >= first);
     }
 
-    /** The first segment from that one on that is missing before the last, or with all after it. */
+    /**
+     * The first gap in the segments from {@code first} on; {@code first} itself if none is there.
+     */
     public static OptionalLong firstGone(Directory directory, String folder, long first)
             throws IOException {
         long expected = first;

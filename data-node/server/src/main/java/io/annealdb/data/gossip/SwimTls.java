@@ -7,12 +7,14 @@ import io.annealdb.wire.tls.TlsMode;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -109,8 +111,17 @@ final class SwimTls {
             if (tls.mode() == TlsMode.ONLY) {
                 refusals.refused(context.channel().remoteAddress(), PlainRefusal.WORDS);
                 context.close();
+                return new Discarding();
             }
             return null;
+        }
+    }
+
+    /** What a refused connection has sent is read already, and would be passed on as messages. */
+    private static final class Discarding extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            ReferenceCountUtil.release(bytes);
         }
     }
 }

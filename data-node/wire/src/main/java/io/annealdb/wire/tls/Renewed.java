@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class Renewed<T> {
     private static final Logger LOG = LoggerFactory.getLogger(Renewed.class);
 
+    /** After a failed read: {@code chmod} and {@code chown} cure one without changing a file. */
+    static final Duration RETRY = Duration.ofSeconds(2);
+
     interface Reader<T> {
         /**
          * @throws IOException with a line for the operator
@@ -26,13 +31,21 @@ final class Renewed<T> {
 
     private final List<Path> files;
     private final Reader<T> reader;
+    private final LongSupplier nanos;
     private List<Object> seen; // guarded by this
+    private boolean failed; // guarded by this
+    private long triedAt; // guarded by this
     private volatile T value;
 
     /**
      * @throws IOException if what is there at first cannot be used
      */
     Renewed(List<Path> files, Reader<T> reader) throws IOException {
+        this(files, reader, System::nanoTime);
+    }
+
+    Renewed(List<Path> files, Reader<T> reader, LongSupplier nanos) throws IOException {
+        this.nanos = nanos;
         this.files = files;
         this.reader = reader;
         this.seen = state();
@@ -41,13 +54,19 @@ final class Renewed<T> {
 
     synchronized T get() {
         List<Object> state = state();
-        if (!state.equals(seen)) {
+        boolean changed = !state.equals(seen);
+        if (changed || failed && nanos.getAsLong() - triedAt >= RETRY.toNanos()) {
             seen = state;
+            triedAt = nanos.getAsLong();
             try {
                 value = reader.read();
+                failed = false;
                 LOG.info("{} changed, and was read again.", files);
             } catch (IOException e) {
-                LOG.warn("{}. What was read before stays in use.", e.getMessage());
+                failed = true;
+                if (changed) {
+                    LOG.warn("{}. What was read before stays in use.", e.getMessage());
+                }
             }
         }
         return value;

@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import io.annealdb.image.SubscriptionInfo;
 import io.annealdb.proto.CreateSubscription;
 import io.annealdb.proto.DropSubscription;
 import io.annealdb.proto.MetaCommand;
@@ -19,6 +20,12 @@ final class SubscriptionStatements {
     }
 
     void create(ServerStatement.CreateSubscription create) {
+        // Not left to meta, whose nodes of all releases must decide alike.
+        for (String url : create.destinations()) {
+            if (!SubscriptionInfo.isUsable(url)) {
+                throw new QueryException("invalid subscription URL: " + url);
+            }
+        }
         changes.make(
                 MetaCommand.newBuilder()
                         .setCreateSubscription(

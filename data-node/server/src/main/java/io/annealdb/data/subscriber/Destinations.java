@@ -1,6 +1,7 @@
 package io.annealdb.data.subscriber;
 
 import io.annealdb.image.SubscriptionInfo;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -24,9 +25,15 @@ final class Destinations {
     }
 
     /**
-     * @param url one of the subscription's
+     * @param url one of the subscription's; earlier releases accepted some that cannot be used
      */
     Destination of(SubscriptionInfo subscription, String url) {
+        if (!SubscriptionInfo.isUsable(url)) {
+            return lines -> {
+                throw new IOException(
+                        "its URL is invalid: drop the subscription and create it anew");
+            };
+        }
         Matcher parts = SubscriptionInfo.DESTINATION.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("invalid subscription URL: " + url);

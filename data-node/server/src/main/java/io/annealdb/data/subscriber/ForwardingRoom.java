@@ -22,18 +22,36 @@ final class ForwardingRoom {
         return new ForwardingRoom(Math.min(BYTES_MAX, heapBytes / HEAP_SHARE));
     }
 
-    /**
-     * @return false if there is not so much left; then nothing is taken
-     */
-    boolean take(long bytes) {
-        if (taken.addAndGet(bytes) > bytesMax) {
-            giveBack(bytes);
-            return false;
-        }
-        return true;
+    Share newShare() {
+        return new Share();
     }
 
-    void giveBack(long bytes) {
-        taken.addAndGet(-bytes);
+    /**
+     * What one queue holds. It grows only while it is smaller than what would stay free, so queues
+     * that are stuck leave room for the others.
+     */
+    final class Share {
+        private final AtomicLong own = new AtomicLong();
+
+        /**
+         * @return false if there is no room; then nothing is taken
+         */
+        boolean tryTake(long bytes) {
+            if (own.getAndAdd(bytes) > bytesMax - taken.addAndGet(bytes)) {
+                giveBack(bytes);
+                return false;
+            }
+            return true;
+        }
+
+        /** For what a write that was admitted needs besides: later ones find less room. */
+        void take(long bytes) {
+            own.addAndGet(bytes);
+            taken.addAndGet(bytes);
+        }
+
+        void giveBack(long bytes) {
+            take(-bytes);
+        }
     }
 }

@@ -1,14 +1,19 @@
 package io.annealdb.data.subscriber;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Sends lines to {@code /write} of a server that speaks as InfluxDB does. */
 final class HttpDestination implements Destination {
@@ -32,26 +37,33 @@ final class HttpDestination implements Destination {
 
     @Override
     public void send(List<byte[]> lines) throws IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        for (byte[] line : lines) {
-            body.writeBytes(line);
-            body.write('\n');
-        }
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri)
-                        .timeout(timeout)
-                        .header("User-Agent", "AnnealDB")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
+                HttpRequest.newBuilder(uri).header("User-Agent", "AnnealDB").POST(body(lines));
         authorization.ifPresent(text -> request.header("Authorization", text));
+        // The timeout of a request ends with the headers of the reply, and its body may never come.
+        Future<HttpResponse<Void>> reply =
+                client.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
         try {
-            HttpResponse<Void> reply =
-                    client.send(request.build(), HttpResponse.BodyHandlers.discarding());
-            if (reply.statusCode() > OK_MAX) {
-                throw new IOException("HTTP " + reply.statusCode());
+            int status = reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();
+            if (status > OK_MAX) {
+                throw new IOException("HTTP " + status);
             }
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException("no reply within [subscriber] http-timeout", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the node stops", e);
+        } finally {
+            reply.cancel(true);
         }
+    }
+
+    /** Read as it is sent: a destination that hangs holds no copy of the lines. */
+    private static BodyPublisher body(List<byte[]> lines) {
+        long length = lines.stream().mapToLong(line -> line.length + 1).sum();
+        return BodyPublishers.fromPublisher(
+                BodyPublishers.ofInputStream(() -> new JoinedLines(lines)), length);
     }
 }

@@ -8,8 +8,8 @@ import java.time.Duration;
  * @param httpTimeout of one request to a destination
  * @param insecureSkipVerify takes any certificate of https destinations
  * @param caCerts a PEM file of authorities for them; empty for those of the JDK
- * @param concurrency writes of one subscription that are sent at the same time
- * @param bufferedMax writes of one subscription that may wait
+ * @param concurrency writes of one queue that are sent at the same time
+ * @param bufferedMax writes of one queue that may wait
  */
 public record SubscriberSettings(
         boolean enabled,

@@ -3,7 +3,7 @@
  * writer waiting for it.
  *
  * <pre>
- *   {@link SubscribedWriter} ─▶ {@link Forwarding}, one a subscription: a bounded buffer, some threads ─▶ {@link Destination}s
+ *   {@link SubscribedWriter} ─▶ {@link Forwarding}, one a subscription ─▶ {@link SendQueue}s ─▶ {@link Destination}s
  * </pre>
  */
 package io.annealdb.data.subscriber;

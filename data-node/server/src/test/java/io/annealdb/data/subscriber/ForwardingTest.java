@@ -6,15 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.image.SubscriptionInfo;
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.line.LineProtocol;
 import io.annealdb.points.line.Precision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,11 +30,15 @@ class ForwardingTest {
     private Forwarding forwarding;
 
     private Forwarding to(boolean all, Destination... destinations) {
+        return to(all, 1, destinations);
+    }
+
+    private Forwarding to(boolean all, int threads, Destination... destinations) {
         forwarding =
                 new Forwarding(
                         new SubscriptionInfo("db", "autogen", "s", all, List.of()),
                         List.of(destinations),
-                        new SubscriberSettings(true, Duration.ofSeconds(1), false, "", 1, 2),
+                        new SubscriberSettings(true, Duration.ofSeconds(1), false, "", threads, 2),
                         counters,
                         room);
         return forwarding;
@@ -47,6 +56,16 @@ class ForwardingTest {
     private static Destination broken() {
         return lines -> {
             throw new IOException("away");
+        };
+    }
+
+    private static Destination hanging() {
+        return lines -> {
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
         };
     }
 
@@ -69,7 +88,8 @@ class ForwardingTest {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> {
-                            assertThat(arrived).containsExactly("a m v=1.0 0", "b m v=1.0 0");
+                            assertThat(arrived)
+                                    .containsExactlyInAnyOrder("a m v=1.0 0", "b m v=1.0 0");
                             assertThat(counters.failed().getCount()).isEqualTo(1);
                         });
     }
@@ -104,22 +124,14 @@ class ForwardingTest {
 
     @Test
     void whatWaitsForADroppedSubscriptionGivesItsRoomBack() {
-        Destination hanging =
-                lines -> {
-                    try {
-                        new CountDownLatch(1).await();
-                    } catch (InterruptedException e) {
-                        throw new IOException(e);
-                    }
-                };
-        Forwarding full = to(true, hanging);
+        Forwarding full = to(true, hanging());
         for (int i = 0; i < 3; i++) {
             full.offer(rows(i));
         }
 
         full.close();
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> room.take(1 << 30));
+        await().atMost(Duration.ofMinutes(1)).until(() -> room.newShare().tryTake(1 << 30));
     }
 
     @Test
@@ -136,5 +148,59 @@ class ForwardingTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> requests.stream().mapToInt(i -> i).sum() == 50_000);
         assertThat(requests).hasSize(3);
+    }
+
+    @Test
+    void aDestinationThatHangsDelaysNoOtherOfAll() {
+        offerInTurn(to(true, hanging(), named("")), 6);
+
+        assertThat(arrived).hasSize(6);
+    }
+
+    @Test
+    void aDestinationThatFailedAndHangsHoldsOneThreadOfAny() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        Destination gone =
+                lines -> (calls.incrementAndGet() == 1 ? broken() : hanging()).send(lines);
+        offerInTurn(to(false, 2, gone, named("")), 2);
+        forwarding.offer(rows(0));
+        await().atMost(Duration.ofMinutes(1)).until(() -> calls.get() == 2);
+
+        offerInTurn(forwarding, 4);
+
+        assertThat(calls).hasValue(2);
+    }
+
+    @Test
+    void queuesThatAreStuckLeaveRoomForOthers() {
+        to(true);
+        ForwardingRoom small = new ForwardingRoom(1000);
+        for (int stuck = 0; stuck < 3; stuck++) {
+            ForwardingRoom.Share share = small.newShare();
+            for (int write = 0; write < 100; write++) {
+                share.tryTake(10);
+            }
+        }
+
+        assertThat(small.newShare().tryTake(100)).isTrue();
+        assertThat(small.newShare().tryTake(100)).isFalse();
+    }
+
+    @Test
+    void aSeriesThatNoLineCanExpressIsSkipped() {
+        Rows.Builder rows = Rows.builder();
+        for (String key : List.of("m,t=a", "m,t=a\nb", "#m")) {
+            rows.add(
+                    SeriesKey.ofCanonical(key),
+                    1,
+                    new Stamp(1, 1, 1),
+                    Map.of("v", new FieldValue.FloatValue(1)));
+        }
+
+        to(true, named("")).offer(rows.build());
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> !arrived.isEmpty());
+        assertThat(arrived).containsExactly("m,t=a v=1.0 1");
+        assertThat(counters.skipped().getCount()).isEqualTo(2);
     }
 }

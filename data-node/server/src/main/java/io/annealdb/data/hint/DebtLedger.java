@@ -292,6 +292,7 @@ public final class DebtLedger implements Closeable {
 
     @Override
     public synchronized void close() throws IOException {
+        keepRefused();
         file.close();
     }
 }

@@ -64,6 +64,9 @@ final class DroppedPoints implements Closeable {
         try {
             for (long left = queue.points(); left > 0; ) {
                 Batch batch = queue.next(batchBytes, Long.MIN_VALUE);
+                if (batch.isEmpty()) {
+                    break; // the rest was damaged
+                }
                 for (Hint hint : batch.hints()) {
                     look(hint, image, returned);
                 }
@@ -86,6 +89,13 @@ final class DroppedPoints implements Closeable {
             returned.take(hint);
         } else if (image.policySetAside(hint.databaseId(), hint.policy()).isPresent()) {
             queue.append(hint);
+        } else {
+            LOG.warn(
+                    "{} points that were acknowledged at consistency any before their shard existed"
+                            + " are discarded: retention policy {} is gone for good, or came back"
+                            + " under another name.",
+                    hint.points(),
+                    hint.policy());
         }
     }
 

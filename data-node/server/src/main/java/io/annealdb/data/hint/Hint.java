@@ -126,6 +126,11 @@ record Hint(
                 body);
     }
 
+    /** The same, with all of its time to wait before it. */
+    Hint renewed(long nowMillis) {
+        return forOwners(nowMillis, ownerEpoch);
+    }
+
     boolean hasRows() {
         return kind == Kind.ROWS || kind == Kind.UNASSIGNED;
     }
@@ -141,11 +146,11 @@ record Hint(
     /**
      * The same in hints that each fit into a message.
      *
-     * @param each takes them one by one; none if this fits as it is
+     * @param each takes them one by one; none if this fits as it is, or is a single row
      * @throws MalformedException if the body is none
      */
     void cut(HintSink each) throws IOException {
-        if (!hasRows() || heapBytes() <= ShardWrite.HEAP_BYTES_MAX) {
+        if (!hasRows() || points == 1 || heapBytes() <= ShardWrite.HEAP_BYTES_MAX) {
             return;
         }
         RowsInParts rows = new RowsInParts(body, 0, body.length);

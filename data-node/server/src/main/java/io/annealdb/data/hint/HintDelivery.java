@@ -6,6 +6,7 @@ import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.ReplicaReply;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,15 +65,19 @@ final class HintDelivery {
          * Keeps durably, for the other owners of now, what was meant for those of an earlier epoch:
          * it may be the only copy.
          *
-         * @return epoch of the owners under which the node itself is to have it, that of the hint
-         *     if the image here knows no later one; empty if the node owns the shard no more
+         * @return for each hint the epoch of the owners under which the node itself is to have it,
+         *     that of the hint if the image here knows no later one; empty if the node owns the
+         *     shard no more
          * @throws IOException if it does not, and no queue has room for a hint that was the
          *     acknowledgement of a write
          */
-        OptionalLong sendOn(NodeId node, Hint hint) throws IOException;
+        List<OptionalLong> sendOn(NodeId node, List<Hint> hints) throws IOException;
 
-        /** Notes durably that a hint was given up. */
-        void owed(NodeId node, Hint hint, Debt.Why why) throws IOException;
+        /** Whether a repair can bring all that the hint would. */
+        boolean canBecomeDebt(Hint hint);
+
+        /** Notes durably that hints were given up. */
+        void owed(NodeId node, List<Hint> hints, Debt.Why why) throws IOException;
 
         /** Keeps durably, and apart, a hint whose shard has settled above its stamp. */
         void settledAbove(NodeId node, Hint hint) throws IOException;
@@ -99,6 +106,8 @@ final class HintDelivery {
     private final HintCounters counters;
     private final DeliverySlots slots;
     private final Map<ShardId, Long> settled = new HashMap<>(); // as the node says; one step's own
+    private final LastingRefusals refusals; // one step's own
+    private long refusedPoints; // of the batch; one step's own
     private State state = State.IDLE;
     private Optional<Scheduler.Task> pause = Optional.empty();
     private int failures;
@@ -129,6 +138,7 @@ final class HintDelivery {
         this.scheduler = scheduler;
         this.counters = counters;
         this.slots = slots;
+        this.refusals = new LastingRefusals(name, clock);
     }
 
     synchronized State state() {
@@ -200,16 +210,25 @@ final class HintDelivery {
                         return;
                     }
                     long now = clock.millis();
+                    refusedPoints = 0;
                     Batch batch = queue.next(pace.batchBytes, now - pace.ageMax.toMillis());
                     if (batch.isEmpty()) {
                         emptied();
                         return;
                     }
-                    for (Hint hint : wanted(batch.expired())) {
-                        unsent.owed(node, hint, Debt.Why.EXPIRED);
-                    }
+                    expire(wanted(batch.expired()), now);
                     send(batch, batch.hints());
                 });
+    }
+
+    /**
+     * A delete for shards to come waits on: the node may hold points without a shard that it hides,
+     * and these never expire (rules.md D2).
+     */
+    private void expire(List<Hint> hints, long now) throws IOException {
+        unsent.owed(node, Each.filter(hints, hint -> hint.shard() != 0), Debt.Why.EXPIRED);
+        queue.appendAgain(
+                Each.map(Each.filter(hints, hint -> hint.shard() == 0), hint -> hint.renewed(now)));
     }
 
     private synchronized boolean over() {
@@ -228,14 +247,16 @@ final class HintDelivery {
 
     /** Without those that nobody needs any more, and those that must not be stored any more. */
     private List<Hint> wanted(List<Hint> hints) throws IOException {
+        boolean removed = unsent.removed(node);
         List<Hint> wanted = new ArrayList<>();
+        List<Hint> forOthers = new ArrayList<>();
         for (Hint hint : hints) {
             if (unsent.dropped(hint)) {
                 counters.discarded.mark();
-            } else if (unsent.removed(node)) {
-                if (hint.shard() == 0 || unsent.sendOn(node, hint).isPresent()) {
-                    counters.discarded.mark(); // kept for shards that it will never get
-                }
+            } else if (removed && hint.shard() == 0) {
+                counters.discarded.mark(); // kept for shards that it will never get
+            } else if (removed) {
+                forOthers.add(hint);
             } else if (hint.shard() != 0
                     && atOrBelow(hint, settled.get(new ShardId(hint.shard())))) {
                 unsent.settledAbove(node, hint);
@@ -244,6 +265,8 @@ final class HintDelivery {
                 wanted.add(hint);
             }
         }
+        counters.discarded.mark(
+                unsent.sendOn(node, forOthers).stream().filter(OptionalLong::isPresent).count());
         return wanted;
     }
 
@@ -271,16 +294,50 @@ final class HintDelivery {
         Duration atRate = atRate(batch.bytes());
         List<Call> calls = slots.alone(() -> HintCalls.send(peer.get(), hints, this::unreadable));
         CompletableFuture.allOf(calls.stream().map(Call::reply).toArray(CompletableFuture[]::new))
-                .whenComplete(
-                        (none, failure) ->
-                                guarded(
-                                        () -> {
-                                            if (failure != null) {
-                                                heardFailure(failure);
-                                            } else {
-                                                answered(batch, calls, atRate);
-                                            }
-                                        }));
+                .whenComplete((none, failure) -> guarded(() -> ended(batch, calls, atRate)));
+    }
+
+    private void ended(Batch batch, List<Call> calls, Duration atRate) throws IOException {
+        List<Call> answered = new ArrayList<>();
+        List<Hint> refused = new ArrayList<>();
+        Optional<Throwable> passing = Optional.empty();
+        for (Call call : calls) {
+            long shard = call.hints().get(0).shard();
+            Throwable failure = call.reply().handle((reply, thrown) -> thrown).join();
+            if (failure == null) {
+                refusals.answered(shard);
+                answered.add(call);
+            } else if (refusals.isLasting(shard, failure)) {
+                refused.addAll(call.hints());
+            } else if (passing.isEmpty()) {
+                passing = Optional.of(failure);
+            }
+        }
+        if (passing.isPresent()) {
+            callFailed(passing.get());
+            return;
+        }
+        boolean waitOn = takeOutOfTheWay(refused);
+        if (waitOn && answered.isEmpty()) {
+            queue.confirm(batch);
+            failed("it cannot store what waits"); // a pause, or the queue would go round and round
+        } else {
+            answered(batch, answered, atRate);
+        }
+    }
+
+    /**
+     * Makes debts of hints that the node keeps refusing; the rest goes to the end of the queue.
+     *
+     * @return whether there was a rest
+     */
+    private boolean takeOutOfTheWay(List<Hint> refused) throws IOException {
+        Map<Boolean, List<Hint>> asDebt =
+                refused.stream().collect(Collectors.partitioningBy(unsent::canBecomeDebt));
+        unsent.owed(node, asDebt.get(true), Debt.Why.NOT_HINTED);
+        queue.appendAgain(asDebt.get(false));
+        refusedPoints += Each.sum(refused, Hint::points);
+        return !asDebt.get(false).isEmpty();
     }
 
     /** One that is no hint is sent as it is, and noted there. */
@@ -294,7 +351,7 @@ final class HintDelivery {
 
     private void unreadable(Hint hint, String why) throws IOException {
         LOG.error("A hint for {} is no hint: {}", name.get(), why);
-        unsent.owed(node, hint, Debt.Why.CORRUPT);
+        unsent.owed(node, List.of(hint), Debt.Why.CORRUPT);
     }
 
     private void answered(Batch batch, List<Call> calls, Duration atRate) throws IOException {
@@ -311,8 +368,9 @@ final class HintDelivery {
                 settled.put(new ShardId(call.hints().get(0).shard()), by.clock());
                 left.addAll(call.hints());
             } else if (reply instanceof ReplicaReply.NotOwner) {
+                Iterator<OptionalLong> epochs = unsent.sendOn(node, call.hints()).iterator();
                 for (Hint hint : call.hints()) {
-                    OptionalLong epoch = unsent.sendOn(node, hint);
+                    OptionalLong epoch = epochs.next();
                     if (epoch.isEmpty()) {
                         continue;
                     }
@@ -331,7 +389,7 @@ final class HintDelivery {
             return;
         }
         counters.discarded.mark(discarded);
-        counters.sent.mark(batch.points());
+        counters.sent.mark(batch.points() - refusedPoints);
         done(batch, atRate);
     }
 
@@ -342,7 +400,7 @@ final class HintDelivery {
         }
     }
 
-    private void heardFailure(Throwable failure) {
+    private void callFailed(Throwable failure) {
         if (PeerException.causeOf(failure) instanceof PeerException peerFailure) {
             health.failed(peerFailure);
         }

@@ -142,8 +142,8 @@ final class HintQueue implements Closeable {
     private void salvage(HintSegment segment) throws IOException {
         damage.damaged("hints in " + segment.path());
         segments.endWriting(segment);
-        AppendedAgain good = new AppendedAgain();
-        segment.read((hint, start, end) -> good.add(hint));
+        Appended good = new Appended();
+        segment.read((hint, start, end) -> good.again(hint));
         good.fsync();
         segments.setAside(segment);
         LOG.error(
@@ -171,21 +171,59 @@ final class HintQueue implements Closeable {
         written.force();
     }
 
-    /** Hints that the queue has taken before, at its end again whatever its bound. */
-    private final class AppendedAgain {
+    /**
+     * Appends hints as long as there is room, with one fsync.
+     *
+     * @return how many of them, from the first on, are on disk
+     */
+    int append(List<Hint> hints) throws IOException {
+        Appended appended = new Appended();
+        for (Hint hint : hints) {
+            if (!appended.add(hint, bytesMax)) {
+                break;
+            }
+        }
+        appended.fsync();
+        return appended.count;
+    }
+
+    /** Puts hints of the last batch at the end of the queue, whatever its bound, with one fsync. */
+    void appendAgain(List<Hint> hints) throws IOException {
+        Appended appended = new Appended();
+        for (Hint hint : hints) {
+            appended.again(hint);
+        }
+        appended.fsync();
+    }
+
+    /** Hints that share an fsync. */
+    private final class Appended {
         private int count;
         private Written last;
 
-        void add(Hint hint) throws IOException {
+        /** Of one that the queue has taken before: its bound does not matter. */
+        void again(Hint hint) throws IOException {
+            add(hint, 0);
+        }
+
+        /**
+         * @param bound of the queue's bytes; 0 is none
+         * @return false if there is no room
+         */
+        boolean add(Hint hint, long bound) throws IOException {
             byte[] record = RecordFile.record(hint.kind().code(), hint.encode());
             Written before = last;
             synchronized (HintQueue.this) {
+                if (bound > 0 && bytes + record.length > bound) {
+                    return false;
+                }
                 last = write(record, hint);
             }
             count++;
             if (before != null && before.file() != last.file()) {
                 before.force(); // throws if that segment has ended with a failed fsync
             }
+            return true;
         }
 
         /** One for all of them. */
@@ -239,9 +277,9 @@ final class HintQueue implements Closeable {
      * @throws MalformedException if it is none
      */
     boolean cut(Batch batch) throws IOException {
-        AppendedAgain pieces = new AppendedAgain();
+        Appended pieces = new Appended();
         if (batch.hints.size() == 1) {
-            batch.hints.get(0).cut(pieces::add);
+            batch.hints.get(0).cut(pieces::again);
         }
         if (pieces.count == 0) {
             return false;
@@ -285,7 +323,7 @@ final class HintQueue implements Closeable {
             segmentDone = confirmed == head.size();
         }
         if (!segmentDone) {
-            new HintPosition(segment, confirmed).write(directory, folder);
+            writePosition(new HintPosition(segment, confirmed));
         }
         synchronized (this) {
             head.confirm(confirmed);
@@ -296,6 +334,18 @@ final class HintQueue implements Closeable {
             } else {
                 segments.positionIn(segment);
             }
+        }
+    }
+
+    /**
+     * The queue goes on without it: on a full disk delivery is what makes room, and after a crash
+     * hints are only repeated.
+     */
+    private void writePosition(HintPosition position) {
+        try {
+            position.write(directory, folder);
+        } catch (IOException e) {
+            LOG.debug("the position of {} is in memory alone: {}", folder, e.toString());
         }
     }
 

@@ -12,6 +12,7 @@ import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -154,11 +155,14 @@ public final class HintQueues implements Closeable {
         listener = Optional.of(sender);
     }
 
-    /** On disk when this returns. */
-    void append(NodeId node, Hint hint) throws IOException, HintQueueFullException {
+    /** As {@link HintQueue#append(List)}. */
+    int append(NodeId node, List<Hint> hints) throws IOException {
         HintQueue queue = queue(node);
-        queue.append(hint);
-        listener.ifPresent(sender -> sender.appended(node, queue));
+        try {
+            return queue.append(hints);
+        } finally {
+            listener.ifPresent(sender -> sender.appended(node, queue));
+        }
     }
 
     /** On disk when this returns. */

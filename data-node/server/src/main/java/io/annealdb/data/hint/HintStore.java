@@ -6,6 +6,8 @@ import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
@@ -13,7 +15,13 @@ import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.RowsCodec;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Makes of what an owner has missed a hint or, where there can be none, a debt. Any thread may use
@@ -64,7 +72,7 @@ public final class HintStore implements MissedWrites {
                         rows.maxTime(),
                         rows.size(),
                         body);
-        return keep(owner, hint);
+        return keep(owner, List.of(hint)).get(0);
     }
 
     @Override
@@ -92,50 +100,91 @@ public final class HintStore implements MissedWrites {
         if (delete.shard().isEmpty() && !enabled) {
             return Kept.DEBT;
         }
-        return keep(
-                node,
-                new Hint(
-                        delete.shard().isPresent() ? Hint.Kind.DELETE : Hint.Kind.KEPT_DELETE,
-                        clock.millis(),
-                        delete.delete().stamp().hlc(),
-                        false,
-                        delete.shard().map(ShardId::value).orElse(0L),
-                        delete.ownerEpoch(),
-                        delete.shardsBelow(),
-                        delete.databaseId(),
-                        "",
-                        delete.delete().minTime(),
-                        delete.delete().maxTime(),
-                        0,
-                        DeleteCodec.encode(delete.delete())));
+        return keepForShards(node, List.of(delete)).get(0);
     }
 
-    private Kept keep(NodeId node, Hint hint) throws IOException {
-        if (!enabled && !ownersChange(hint)) {
-            owed(node, hint, Debt.Why.NOT_HINTED);
-            return Kept.DEBT;
+    @Override
+    public List<Kept> keepForShards(NodeId node, List<ShardDelete> deletes) throws IOException {
+        Map<Delete, byte[]> bodies = new IdentityHashMap<>();
+        List<Hint> hints = new ArrayList<>();
+        for (ShardDelete each : deletes) {
+            hints.add(hint(each, bodies.computeIfAbsent(each.delete(), DeleteCodec::encode)));
         }
-        return keepAnyway(node, hint);
+        return keep(node, hints);
     }
 
-    /** It has been in a queue: whether there are to be new hints does not matter to it. */
-    Kept keepMoved(NodeId node, Hint hint, long epoch) throws IOException {
-        return keepAnyway(node, hint.forOwners(clock.millis(), epoch));
+    private Hint hint(ShardDelete delete, byte[] body) {
+        return new Hint(
+                delete.shard().isPresent() ? Hint.Kind.DELETE : Hint.Kind.KEPT_DELETE,
+                clock.millis(),
+                delete.delete().stamp().hlc(),
+                false,
+                delete.shard().map(ShardId::value).orElse(0L),
+                delete.ownerEpoch(),
+                delete.shardsBelow(),
+                delete.databaseId(),
+                "",
+                delete.delete().minTime(),
+                delete.delete().maxTime(),
+                0,
+                body);
     }
 
-    private Kept keepAnyway(NodeId node, Hint hint) throws IOException {
-        if (!promise.hold(hint.hlc())) {
-            if (hint.shard() == 0) {
-                throw new IOException("a delete for shards to come that is over already");
-            }
-            owed(node, hint, Debt.Why.NOT_HINTED);
-            return Kept.DEBT;
-        }
+    private List<Kept> keep(NodeId node, List<Hint> hints) throws IOException {
+        return keep(node, hints, hint -> enabled || ownersChange(hint));
+    }
+
+    /**
+     * They have been in a queue: whether there are to be new hints does not matter to them.
+     *
+     * @param hints with the epoch of the current owners
+     */
+    List<Kept> keepMoved(NodeId node, List<Hint> hints) throws IOException {
+        long now = clock.millis();
+        return keep(node, Each.map(hints, hint -> hint.renewed(now)), hint -> true);
+    }
+
+    /**
+     * With one fsync of the queue, and one of the ledger for each reason.
+     *
+     * @param wanted those that may be queued; the others become debts
+     * @throws IOException also if one without a shard, which can be no debt, is not queued
+     */
+    private List<Kept> keep(NodeId node, List<Hint> hints, Predicate<Hint> wanted)
+            throws IOException {
+        List<Hint> held = new ArrayList<>();
+        List<Hint> unhinted = new ArrayList<>();
         try {
-            return queued(node, hint);
+            for (Hint hint : hints) {
+                (wanted.test(hint) && promise.hold(hint.hlc()) ? held : unhinted).add(hint);
+            }
+            requireShards(unhinted, "a delete for shards to come that is over already");
+            owed(node, unhinted, Debt.Why.NOT_HINTED);
+            List<Hint> queued = held.subList(0, queue(node, held));
+            List<Kept> kept = new ArrayList<>(hints.size());
+            int next = 0;
+            for (Hint hint : hints) {
+                boolean isQueued = next < queued.size() && queued.get(next) == hint;
+                kept.add(isQueued ? Kept.HINT : Kept.DEBT);
+                next += isQueued ? 1 : 0;
+            }
+            return kept;
         } finally {
-            promise.release(hint.hlc());
+            held.forEach(hint -> promise.release(hint.hlc()));
         }
+    }
+
+    private static void requireShards(List<Hint> hints, String otherwise) throws IOException {
+        for (Hint hint : hints) {
+            if (hint.shard() == 0) {
+                throw new IOException(otherwise);
+            }
+        }
+    }
+
+    /** Whether a repair can bring all that it would, from another owner. */
+    boolean canBecomeDebt(Hint hint) {
+        return hint.shard() != 0 && !hint.acknowledged() && !ownersChange(hint);
     }
 
     /**
@@ -152,22 +201,25 @@ public final class HintStore implements MissedWrites {
         return hint.ownerEpoch() < shard.get().ownerEpoch() || shard.get().changesOwners();
     }
 
-    private Kept queued(NodeId node, Hint hint) throws IOException {
-        try {
-            queues.append(node, hint);
-            return Kept.HINT;
-        } catch (HintQueueFullException e) {
-            if (hint.shard() == 0) {
-                throw new IOException(e.getMessage(), e);
-            }
-            owed(node, hint, Debt.Why.QUEUE_FULL);
-        } catch (IOException e) {
-            if (hint.shard() == 0) {
-                throw e;
-            }
-            owed(node, hint, Debt.Why.NOT_HINTED);
+    /**
+     * @return how many of them, from the first on, are in the queue; the others are debts
+     */
+    private int queue(NodeId node, List<Hint> hints) throws IOException {
+        if (hints.isEmpty()) {
+            return 0;
         }
-        return Kept.DEBT;
+        int count;
+        try {
+            count = queues.append(node, hints);
+        } catch (IOException e) {
+            requireShards(hints, e.getMessage());
+            owed(node, hints, Debt.Why.NOT_HINTED);
+            return 0;
+        }
+        List<Hint> rest = hints.subList(count, hints.size());
+        requireShards(rest, "the hint queue is full");
+        owed(node, rest, Debt.Why.QUEUE_FULL);
+        return count;
     }
 
     @Override
@@ -197,18 +249,23 @@ public final class HintStore implements MissedWrites {
         }
     }
 
-    /** Notes durably that a hint was given up, or never written. */
-    void owed(NodeId node, Hint hint, Debt.Why why) throws IOException {
-        HintCounters.owed(metrics, node.toString()).mark();
-        if (hint.shard() != 0) {
-            debts.note(
-                    new Debt(
-                            new ShardId(hint.shard()),
-                            node,
-                            hint.minTime(),
-                            hint.maxTime(),
-                            why,
-                            clock.millis()));
+    /** Notes durably, with one fsync, that hints were given up, or never written. */
+    void owed(NodeId node, List<Hint> hints, Debt.Why why) throws IOException {
+        if (hints.isEmpty()) {
+            return;
+        }
+        HintCounters.owed(metrics, node.toString()).mark(hints.size());
+        long now = clock.millis();
+        Map<Long, Debt> byShard = new LinkedHashMap<>();
+        for (Hint hint : hints) {
+            if (hint.shard() != 0) {
+                ShardId shard = new ShardId(hint.shard());
+                Debt debt = new Debt(shard, node, hint.minTime(), hint.maxTime(), why, now);
+                byShard.merge(hint.shard(), debt, Debt::and);
+            }
+        }
+        if (!byShard.isEmpty()) {
+            debts.note(List.copyOf(byShard.values()));
         }
     }
 }

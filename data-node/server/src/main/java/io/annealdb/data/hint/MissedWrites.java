@@ -5,6 +5,7 @@ import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import java.io.IOException;
+import java.util.List;
 
 /** Where the write path leaves what an owner did not store. What these calls return is on disk. */
 public interface MissedWrites {
@@ -40,6 +41,13 @@ public interface MissedWrites {
      * it fails.
      */
     Kept keep(NodeId node, ShardDelete delete) throws IOException;
+
+    /**
+     * The same of deletes that each name a shard, with one fsync.
+     *
+     * @return in their order
+     */
+    List<Kept> keepForShards(NodeId node, List<ShardDelete> deletes) throws IOException;
 
     /**
      * Keeps points whose shard group nobody knows yet.

@@ -1,5 +1,6 @@
 package io.annealdb.data.hint;
 
+import com.google.common.collect.Sets;
 import io.annealdb.data.hint.MissedWrites.Kept;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.image.ClusterImage;
@@ -8,9 +9,13 @@ import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What becomes of hints that are not sent as they are. */
@@ -50,40 +55,69 @@ final class UnsentHints implements HintDelivery.Unsent {
      * is not, to be sent again changes nothing.
      */
     @Override
-    public OptionalLong sendOn(NodeId node, Hint hint) throws IOException {
+    public List<OptionalLong> sendOn(NodeId node, List<Hint> hints) throws IOException {
         ClusterImage image = cluster.image();
-        ShardId id = new ShardId(hint.shard());
-        Optional<ShardInfo> found =
-                image.shard(id).or(() -> image.setAside(id)).map(ShardPlace::shard);
-        if (found.isEmpty()) {
-            return OptionalLong.empty(); // dropped meanwhile
+        List<OptionalLong> epochs = new ArrayList<>();
+        Map<NodeId, List<Hint>> byOwner = new TreeMap<>();
+        Set<Hint> onlyCopies = Sets.newIdentityHashSet();
+        for (Hint hint : hints) {
+            ShardId id = new ShardId(hint.shard());
+            Optional<ShardInfo> shard =
+                    image.shard(id).or(() -> image.setAside(id)).map(ShardPlace::shard);
+            if (shard.isEmpty()) {
+                epochs.add(OptionalLong.empty()); // dropped meanwhile
+                continue;
+            }
+            Hint moved = hint.forOwners(hint.atMillis(), shard.get().ownerEpoch());
+            for (NodeId owner : receivers(shard.get(), node, hint)) {
+                byOwner.computeIfAbsent(owner, first -> new ArrayList<>()).add(moved);
+            }
+            boolean owns = shard.get().owner(node).isPresent();
+            epochs.add(owns ? OptionalLong.of(moved.ownerEpoch()) : OptionalLong.empty());
+            if (!owns && hint.acknowledged()) {
+                onlyCopies.add(moved);
+            }
         }
-        ShardInfo shard = found.get();
-        boolean owns = shard.owner(node).isPresent();
+        keep(byOwner, onlyCopies);
+        return epochs;
+    }
+
+    private static Set<NodeId> receivers(ShardInfo shard, NodeId node, Hint hint) {
         Set<NodeId> others = new TreeSet<>(shard.ownerNodes());
-        if (owns) {
+        if (others.remove(node)) {
             others.retainAll(shard.ownersSince(hint.ownerEpoch()));
-            others.remove(node);
         }
-        boolean held = false;
-        for (NodeId owner : others) {
-            held |= store.keepMoved(owner, hint, shard.ownerEpoch()) == Kept.HINT;
+        return others;
+    }
+
+    /**
+     * @param onlyCopies each must get into some queue; those that do are taken out
+     */
+    private void keep(Map<NodeId, List<Hint>> byOwner, Set<Hint> onlyCopies) throws IOException {
+        for (Map.Entry<NodeId, List<Hint>> owner : byOwner.entrySet()) {
+            List<Kept> kept = store.keepMoved(owner.getKey(), owner.getValue());
+            for (int i = 0; i < kept.size(); i++) {
+                if (kept.get(i) == Kept.HINT) {
+                    onlyCopies.remove(owner.getValue().get(i));
+                }
+            }
         }
-        if (owns) {
-            return OptionalLong.of(shard.ownerEpoch());
-        }
-        if (hint.acknowledged() && !held) {
+        if (!onlyCopies.isEmpty()) {
             throw new IOException(
                     "no queue for an owner of shard "
-                            + hint.shard()
+                            + onlyCopies.iterator().next().shard()
                             + " has room for points that are nowhere else");
         }
-        return OptionalLong.empty();
     }
 
     @Override
-    public void owed(NodeId node, Hint hint, Debt.Why why) throws IOException {
-        store.owed(node, hint, why);
+    public boolean canBecomeDebt(Hint hint) {
+        return store.canBecomeDebt(hint);
+    }
+
+    @Override
+    public void owed(NodeId node, List<Hint> hints, Debt.Why why) throws IOException {
+        store.owed(node, hints, why);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ReplicaStore;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
+import io.annealdb.data.peer.UnwritableShardException;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.ShardPlace;
@@ -83,7 +84,7 @@ public final class LocalWrites implements ReplicaStore {
         } catch (WritesRefusedException e) {
             throw new RefusedException(e.getMessage());
         } catch (IOException e) {
-            throw new RefusedException("cannot write shard " + write.shard() + ": " + e);
+            throw UnwritableShardException.ofRows(write.shard(), e);
         }
     }
 
@@ -189,7 +190,7 @@ public final class LocalWrites implements ReplicaStore {
                     ? laterOwners.keep(sent.shard().get(), sent, stored)
                     : reply;
         } catch (IOException e) {
-            throw new RefusedException("cannot store the delete: " + e);
+            throw UnwritableShardException.ofDelete(e);
         }
     }
 

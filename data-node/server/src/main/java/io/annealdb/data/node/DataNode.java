@@ -2,6 +2,7 @@ package io.annealdb.data.node;
 
 import com.codahale.metrics.MetricRegistry;
 import com.codahale.metrics.Timer;
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
 import com.sun.management.OperatingSystemMXBean;
 import io.annealdb.data.disk.DiskMonitor;
@@ -69,6 +70,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataNode implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
+    private static final Duration FINISH_WRITES_MAX = Duration.ofSeconds(12);
     private static final Duration KEEP_CONNECTED = Duration.ofSeconds(5);
 
     private static final int SHORT_CALL_KEY_BYTES = 32;
@@ -205,6 +207,7 @@ public final class DataNode implements Closeable {
                                                                 steady))));
         opened.handOn(engineUntilParts);
         opened.keep(parts);
+        opened.keep(() -> finishWrites(config.cluster().writeTimeout()));
         meta.learn(parts.images().image());
         parts.images().onChange(meta::learn);
         parts.start();
@@ -263,6 +266,21 @@ public final class DataNode implements Closeable {
                             + " anneal operators --require-login true.");
         }
         Listening.log(config.node().name() + " (" + parts.self() + ")", config, http, rpc);
+    }
+
+    /**
+     * An acknowledged write may still be on its way to a slow owner. At its timeout it becomes a
+     * hint, for which the queues must be open.
+     */
+    private void finishWrites(Duration writeTimeout) {
+        Duration patience = Comparators.min(writeTimeout.plusSeconds(1), FINISH_WRITES_MAX);
+        try {
+            if (!parts.writes.underWay.awaitOver(patience)) {
+                LOG.warn("The node stops with writes under way: a repair finds what owners miss.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** A node does its work without them. */

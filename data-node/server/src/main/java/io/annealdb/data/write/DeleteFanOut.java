@@ -228,10 +228,9 @@ final class DeleteFanOut {
                 if (answer.target().counts() || answer.gone()) {
                     answer.target().shard().ifPresent(reached::add);
                 }
-            } else if (!kept(answer.target(), answer.delete())) {
-                troubles.add(answer.trouble());
             }
         }
+        keepMissed(finished).forEach(unkept -> troubles.add(unkept.trouble()));
         spread();
         shards.removeAll(reached);
         if (!shards.isEmpty()) {
@@ -248,14 +247,54 @@ final class DeleteFanOut {
                                 + "; it may still happen. Repeat it when all are back.");
     }
 
-    /** Whether a durable hint holds it; one for shards to come matters only if hints exist. */
-    private boolean kept(DeleteTarget target, Delete delete) {
+    /**
+     * Keeps hints for the targets that have not stored a delete, with one fsync for all shards of a
+     * node.
+     *
+     * @return those for which no durable hint holds it
+     */
+    private List<Answer> keepMissed(List<Answer> answers) {
+        List<Answer> unkept = new ArrayList<>();
+        Map<NodeId, List<Answer>> ofShards = new TreeMap<>();
+        for (Answer answer : Each.filter(answers, each -> !each.stored() && !each.gone())) {
+            if (answer.target().shard().isPresent()) {
+                ofShards.computeIfAbsent(answer.target().node(), node -> new ArrayList<>())
+                        .add(answer);
+            } else if (!keepForLaterShards(answer)) {
+                unkept.add(answer);
+            }
+        }
+        ofShards.forEach((node, missed) -> unkept.addAll(keepForShards(node, missed)));
+        return unkept;
+    }
+
+    /** It matters only if hints exist. */
+    private boolean keepForLaterShards(Answer missed) {
         try {
-            Kept kept = means.missed().keep(target.node(), message(target, delete, false));
-            return kept == Kept.HINT || target.shard().isEmpty();
+            means.missed().keep(missed.target().node(), lateMessage(missed));
+            return true;
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /**
+     * @return as {@link #keepMissed}
+     */
+    private List<Answer> keepForShards(NodeId node, List<Answer> missed) {
+        try {
+            Iterator<Kept> kept =
+                    means.missed()
+                            .keepForShards(node, Each.map(missed, this::lateMessage))
+                            .iterator();
+            return Each.filter(missed, answer -> kept.next() != Kept.HINT);
+        } catch (IOException e) {
+            return missed;
+        }
+    }
+
+    private ShardDelete lateMessage(Answer missed) {
+        return message(missed.target(), missed.delete(), false);
     }
 
     /**
@@ -266,13 +305,5 @@ final class DeleteFanOut {
         toSpread.forEach(
                 (delete, rest) ->
                         spreading.add(send(rest, delete, false).thenAccept(this::keepMissed)));
-    }
-
-    private void keepMissed(List<Answer> answers) {
-        for (Answer answer : answers) {
-            if (!answer.stored() && !answer.gone()) {
-                kept(answer.target(), answer.delete());
-            }
-        }
     }
 }

@@ -1,7 +1,9 @@
 package io.annealdb.data.write;
 
 import io.annealdb.points.Stamp;
+import java.time.Duration;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The batches and deletes that this node has stamped as a coordinator and that are not over: they
@@ -13,6 +15,8 @@ import java.util.TreeMap;
 public final class UnderWay {
     private final Stamper stamper;
     private final TreeMap<Long, Integer> parts = new TreeMap<>(Long::compareUnsigned);
+
+    private boolean awaited;
 
     public UnderWay(Stamper stamper) {
         this.stamper = stamper;
@@ -46,9 +50,31 @@ public final class UnderWay {
         }
         if (left == 1) {
             parts.remove(hlc);
+            if (awaited) {
+                notifyAll();
+            }
         } else {
             parts.put(hlc, left - 1);
         }
+    }
+
+    /**
+     * Waits until all that is under way at this moment is over.
+     *
+     * @return false if the time ran out first
+     */
+    public synchronized boolean awaitOver(Duration patience) throws InterruptedException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        long highest = span().highest();
+        awaited = true;
+        while (!parts.headMap(highest, true).isEmpty()) {
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return true;
     }
 
     /**

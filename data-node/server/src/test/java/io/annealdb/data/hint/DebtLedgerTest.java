@@ -137,4 +137,14 @@ class DebtLedgerTest {
         disk.crash();
         assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(8, 10, 20, 100));
     }
+
+    @Test
+    void whatIsInMemoryAloneIsWrittenAtTheClose() throws Exception {
+        DebtLedger ledger = DebtLedger.open(disk);
+        ledger.noteSoon(debt(7, 10, 20, 100));
+
+        ledger.close();
+
+        assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(7, 10, 20, 100));
+    }
 }

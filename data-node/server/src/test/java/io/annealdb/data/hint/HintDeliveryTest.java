@@ -5,21 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.hint.HintDelivery.Pace;
 import io.annealdb.data.hint.HintDelivery.State;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.ReplicaReply;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.data.testing.ScriptedPeers;
 import io.annealdb.data.testing.StepScheduler;
+import io.annealdb.points.Delete;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -80,13 +85,18 @@ class HintDeliveryTest {
             }
 
             @Override
-            public OptionalLong sendOn(NodeId node, Hint hint) {
-                return OptionalLong.empty();
+            public List<OptionalLong> sendOn(NodeId node, List<Hint> hints) {
+                return Collections.nCopies(hints.size(), OptionalLong.empty());
             }
 
             @Override
-            public void owed(NodeId node, Hint hint, Debt.Why why) {
-                owed.add(hint);
+            public boolean canBecomeDebt(Hint hint) {
+                return !hint.acknowledged();
+            }
+
+            @Override
+            public void owed(NodeId node, List<Hint> hints, Debt.Why why) {
+                owed.addAll(hints);
             }
 
             @Override
@@ -109,6 +119,40 @@ class HintDeliveryTest {
         queue.append(
                 new Hint(Hint.Kind.ROWS, now, 5000, false, 7, 1, 0, 1, "", 0, rows, points, body));
         delivery.appended();
+    }
+
+    private void missedPoint(long shard, boolean acknowledged, FieldValue value) throws Exception {
+        Rows row = Rows.builder().add(UP, 1, new Stamp(5000, 1, 1), Map.of("v", value)).build();
+        byte[] body = RowsCodec.encode(row);
+        long now = time.millis();
+        queue.append(
+                new Hint(
+                        Hint.Kind.ROWS,
+                        now,
+                        5000,
+                        acknowledged,
+                        shard,
+                        1,
+                        0,
+                        1,
+                        "",
+                        1,
+                        1,
+                        1,
+                        body));
+        delivery.appended();
+    }
+
+    /** The node stores all but the hints of shard 1. */
+    private void refusingShardOne(String why) {
+        peers.answering(
+                3,
+                call -> {
+                    if (call.write().shard().value() == 1) {
+                        throw new PeerException(NODE, PeerException.Kind.REFUSED, why);
+                    }
+                    return ReplicaReply.Stored.ALL;
+                });
     }
 
     private List<Rows> sent() {
@@ -179,33 +223,10 @@ class HintDeliveryTest {
 
     @Test
     void hintsForManyShardsAreSentAFewShardsAtATime() throws Exception {
-        byte[] body =
-                RowsCodec.encode(
-                        Rows.builder()
-                                .add(
-                                        UP,
-                                        1,
-                                        new Stamp(5000, 1, 1),
-                                        Map.of("v", new FieldValue.IntegerValue(0)))
-                                .build());
         for (int shard = 1; shard <= 200; shard++) {
-            queue.append(
-                    new Hint(
-                            Hint.Kind.ROWS,
-                            time.millis(),
-                            5000,
-                            false,
-                            shard,
-                            1,
-                            0,
-                            1,
-                            "",
-                            1,
-                            1,
-                            1,
-                            body));
+            missedPoint(shard, false, new FieldValue.IntegerValue(0));
         }
-        delivery.appended();
+
         time.pass(Duration.ofSeconds(2));
         assertThat(peers.calls()).hasSize(32);
         peers.storing(3);
@@ -213,5 +234,79 @@ class HintDeliveryTest {
         time.pass(Duration.ofSeconds(2));
         assertThat(queue.bytes()).isZero();
         assertThat(peers.calls()).hasSize(200);
+    }
+
+    @Test
+    void oneRowThatIsTooLargeForAMessageIsSentAsItIs() throws Exception {
+        missedPoint(1, false, new FieldValue.StringValue("x".repeat(17 << 20)));
+        peers.storing(3);
+
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(queue.bytes()).isZero();
+        assertThat(sent()).hasSize(1);
+    }
+
+    @Test
+    void hintsOfAShardThatCannotBeWrittenBecomeDebtsAndHoldUpNoOthers() throws Exception {
+        for (int shard = 1; shard <= 100; shard++) {
+            missedPoint(shard, false, new FieldValue.IntegerValue(0));
+        }
+        refusingShardOne("cannot write shard 1: it cannot be opened");
+
+        time.pass(LastingRefusals.PATIENCE);
+        assertThat(owed).isEmpty();
+        time.pass(Duration.ofMinutes(2));
+
+        assertThat(owed).extracting(Hint::shard).containsExactly(1L);
+        assertThat(queue.bytes()).isZero();
+        assertThat(metrics.meter("hh.3.sent").getCount()).isEqualTo(99);
+    }
+
+    @Test
+    void anOnlyCopyWaitsAtTheEndUntilItsShardCanBeWritten() throws Exception {
+        for (int shard = 1; shard <= 100; shard++) {
+            missedPoint(shard, true, new FieldValue.IntegerValue(0));
+        }
+        refusingShardOne("cannot write shard 1: it cannot be opened");
+
+        time.pass(Duration.ofMinutes(10));
+        assertThat(queue.points()).isEqualTo(1);
+        peers.storing(3);
+        time.pass(Duration.ofMinutes(2));
+
+        assertThat(owed).isEmpty();
+        assertThat(queue.bytes()).isZero();
+        assertThat(metrics.meter("hh.3.sent").getCount()).isEqualTo(100);
+    }
+
+    @Test
+    void aNodeThatIsReadOnlyIsWaitedFor() throws Exception {
+        missedPoint(1, false, new FieldValue.IntegerValue(0));
+        refusingShardOne("the disk is full");
+
+        time.pass(Duration.ofHours(1));
+
+        assertThat(owed).isEmpty();
+        assertThat(queue.points()).isEqualTo(1);
+    }
+
+    @Test
+    void aDeleteForShardsToComeOutlastsHintsThatExpire() throws Exception {
+        Delete delete = new Delete(new Stamp(5000, 1, 1), new SeriesPredicate.Every(), 0, 9);
+        byte[] body = DeleteCodec.encode(delete);
+        long then = time.millis() - Duration.ofDays(8).toMillis();
+        queue.append(
+                new Hint(Hint.Kind.KEPT_DELETE, then, 5000, false, 0, 0, 5, 1, "", 0, 9, 0, body));
+        queue.append(new Hint(Hint.Kind.DELETE, then, 5000, false, 4, 1, 0, 1, "", 0, 9, 0, body));
+        delivery.appended();
+        peers.storing(3);
+
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(owed).extracting(Hint::kind).containsExactly(Hint.Kind.DELETE);
+        assertThat(peers.calls())
+                .extracting(call -> call.delete().shardsBelow())
+                .containsExactly(5L);
     }
 }

@@ -337,4 +337,28 @@ class HintQueueTest {
         }
         assertThat(damage).isEmpty();
     }
+
+    @Test
+    void itIsEmptiedOnAFullDisk() throws Exception {
+        HintQueue queue = open(0, 1 << 20);
+        queue.append(List.of(hint(1), hint(2), hint(3), hint(4), hint(5)));
+
+        disk.fillUpAfter(0);
+
+        assertThat(drain(queue)).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void manyHintsTakeOneFsyncAsFarAsThereIsRoom() throws Exception {
+        HintQueue queue = open(700, 1 << 20);
+        queue.append(hint(1));
+        long before = disk.syncs();
+
+        int count = queue.append(List.of(hint(2), hint(3), hint(4), hint(5), hint(6), hint(7)));
+
+        assertThat(count).isEqualTo(4);
+        assertThat(disk.syncs() - before).isEqualTo(1);
+        disk.crash();
+        assertThat(drain(open(700, 1 << 20))).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
 }

@@ -154,6 +154,11 @@ final class WriteScene {
                 }
 
                 @Override
+                public List<Kept> keepForShards(NodeId node, List<ShardDelete> deletes) {
+                    return deletes.stream().map(delete -> keep(node, delete)).toList();
+                }
+
+                @Override
                 public boolean keepUnassigned(long databaseId, String policy, Rows rows) {
                     return false;
                 }

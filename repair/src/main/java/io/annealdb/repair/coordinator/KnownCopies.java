@@ -130,11 +130,12 @@ final class KnownCopies {
     /**
      * Whether equal roots mean that all is repaired: of open cells they say nothing, those the ring
      * alone has seen to. An owner that came back, or lost its copy, since the ring began was not in
-     * it.
+     * it. Where no copy is whole, no ring fills any.
      */
     boolean wereAllIn(RingPlan plan) {
         List<NodeId> live = last.live();
         return last.leftOut().isEmpty()
-                || plan.nodes().containsAll(live) && filled.all().containsAll(live);
+                || plan.nodes().containsAll(live)
+                        && (truth().isEmpty() || filled.all().containsAll(live));
     }
 }

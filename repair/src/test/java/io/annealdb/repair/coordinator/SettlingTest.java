@@ -7,6 +7,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
+import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.hop.ModelReplica;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.RepairJob;
@@ -415,5 +416,30 @@ class SettlingTest {
         assertThat(certificate(cluster).open())
                 .isEqualTo(CellSet.builder().addWindows(0, 0).build());
         assertThat(cluster.repair().certified()).isTrue();
+    }
+
+    @Test
+    void aRingOfDamagedCopiesEndsWhileTheyAreWrittenTo() {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.write(0, 50, 1);
+        cluster.copy(1).become(ReplicaHealth.DAMAGED);
+        cluster.copy(2).become(ReplicaHealth.DAMAGED);
+        writeBetweenAnswers(cluster);
+        cluster.startJob(1, false);
+
+        assertThat(cluster.run().state()).isEqualTo(JobState.DONE);
+
+        assertThat(cluster.hops()).hasSize(2);
+        assertThat(cluster.repair().note()).contains("no copy is whole");
+    }
+
+    /** Each owner answers with one more point above R than the one before it. */
+    private static void writeBetweenAnswers(TestCluster cluster) {
+        int[] asked = {0};
+        cluster.whileAsked(
+                () -> {
+                    assertThat(++asked[0]).as("questions").isLessThan(200);
+                    cluster.write(900, late(cluster, asked[0]), 1, 2);
+                });
     }
 }

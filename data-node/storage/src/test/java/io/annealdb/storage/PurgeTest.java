@@ -476,4 +476,34 @@ class PurgeTest {
         assertThat(fixture.shard.deletes()).containsExactly(delete(2_000, 100, 200));
         assertThat(fixture.shard.digest().total()).isEqualTo(fixture.model.root().content());
     }
+
+    @Test
+    void aFileInWhichDeletesHideNothingIsNotWrittenAgain() throws IOException {
+        Fixture fixture = new Fixture(1);
+        Rows.Builder rows = Rows.builder();
+        Map<String, FieldValue> one = Map.of("v", new FieldValue.FloatValue(1));
+        rows.add(CPU, 20, stamp(10), one).add(SeriesKey.ofCanonical("mem"), 5, stamp(10), one);
+        fixture.store(rows.build());
+        fixture.shard.flush();
+        List<String> files = fixture.blockFiles();
+        store(fixture, new Delete(stamp(50), new SeriesPredicate.MeasurementIs("cpu"), 0, 19));
+        store(fixture, new Delete(stamp(51), new SeriesPredicate.MeasurementIs("disk"), 0, 99));
+        store(fixture, delete(9, 0, 99));
+        Delete unsettled = new Delete(stamp(101), new SeriesPredicate.MeasurementIs("mem"), 6, 99);
+        store(fixture, unsettled);
+        fixture.shard.settling().adopt(SettledCells.NONE.adopt(100, CellSet.NONE));
+
+        fixture.shard.compactFully();
+
+        assertThat(fixture.blockFiles()).isEqualTo(files);
+        fixture.crash();
+        assertThat(kept(fixture)).containsExactly(unsettled);
+        fixture.assertHolds();
+
+        store(fixture, new Delete(stamp(102), new SeriesPredicate.MeasurementIs("cpu"), 20, 20));
+        fixture.shard.settling().adopt(SettledCells.NONE.adopt(200, CellSet.NONE));
+        fixture.shard.compactFully();
+        assertThat(kept(fixture)).isEmpty();
+        fixture.assertHolds();
+    }
 }

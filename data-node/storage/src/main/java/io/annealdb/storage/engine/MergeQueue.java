@@ -5,18 +5,19 @@ import io.annealdb.points.ShardId;
 import io.annealdb.storage.shard.state.Merge;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
  * Runs the merges of all shards in the background, two at a time: each may take an eighth of the
  * heap, and one delete makes them due in years of shards at once. The shard with the most files
- * goes first, so one that is written to waits for no more than a merge under way. A shard has one
- * entry at most, and may rest while it waits. For any thread.
+ * goes first, so one that is written to waits for no more than a merge under way; of equals, the
+ * one that has waited longest. A shard has one entry at most, and may rest while it waits. For any
+ * thread.
  */
 final class MergeQueue {
     static final int AT_ONCE = 2;
@@ -25,7 +26,7 @@ final class MergeQueue {
 
     private final Executor threads;
     private final BiConsumer<ShardId, Merge> merger;
-    private final Map<ShardId, Waiting> waiting = new TreeMap<>();
+    private final Map<ShardId, Waiting> waiting = new LinkedHashMap<>();
     private final Set<ShardId> running = new HashSet<>();
     private int workers;
 

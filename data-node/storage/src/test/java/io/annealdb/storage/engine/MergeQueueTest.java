@@ -77,4 +77,17 @@ class MergeQueueTest {
         runAll();
         assertThat(merged).containsExactly("3 FULL");
     }
+
+    @Test
+    void shardsThatAreDueAgainAndAgainKeepNoOtherWaiting() {
+        for (int shard = 1; shard <= 3; shard++) {
+            queue.add(new ShardId(shard), Merge.FULL, 1);
+        }
+        for (int turn = 0; turn < 3; turn++) {
+            tasks.remove().run();
+            queue.add(new ShardId(1), Merge.FULL, 1);
+        }
+
+        assertThat(merged).containsExactly("1 FULL", "2 FULL", "3 FULL");
+    }
 }

@@ -1,7 +1,9 @@
 package io.annealdb.storage.shard.write;
 
+import io.annealdb.points.Delete;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.RewritePace;
+import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.KeptDeletes;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Merges all files of a shard into one, or into few if the heap has no room for that, and purges
@@ -144,9 +147,35 @@ final class FullCompaction {
     }
 
     private boolean isDone(List<ShardFile> group, KeptDeletes deletes) {
-        return forgotten.isEmpty()
-                && group.size() == 1
-                && group.get(0).entry().deletesApplied() == deletes.size();
+        return forgotten.isEmpty() && group.size() == 1 && !mayHaveHidden(group.get(0), deletes);
+    }
+
+    /** A delete goes to all shards of its time, and most of them have nothing that it hides. */
+    private boolean mayHaveHidden(ShardFile file, KeptDeletes deletes) {
+        BlockFile blocks = file.file();
+        for (KeptDeletes.Kept kept :
+                deletes.kept().subList(file.entry().deletesApplied(), deletes.size())) {
+            Delete delete = kept.delete();
+            if (blocks.summary().isReachedBy(delete)) {
+                RoaringBitmap held = blocks.ids(); // known to the index from here on
+                RoaringBitmap series = shard.services().index().select(delete.series(), held);
+                if (series.stream().anyMatch(id -> hasBlockIn(blocks, id, delete))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasBlockIn(BlockFile file, int series, Delete delete) {
+        int end = file.endBlock(series);
+        for (int block = file.firstBlock(series); block < end; block++) {
+            if (file.minTime(block) <= delete.maxTime()
+                    && delete.minTime() <= file.maxTime(block)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<ShardFile> write(List<List<ShardFile>> groups, KeptDeletes deletes)

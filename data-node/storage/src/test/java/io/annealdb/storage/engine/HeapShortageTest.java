@@ -118,4 +118,18 @@ class HeapShortageTest {
         assertThat(metrics.counter("storage.compactions").getCount()).isEqualTo(1);
         assertThat(shard.rowCount()).isEqualTo(600);
     }
+
+    @Test
+    void smallFilesAreMergedWhileThereIsNoRoomForAll() throws IOException {
+        for (int file = 0; file < 8; file++) {
+            shard.store(round(file, 30, 1, "h" + file));
+            shard.flush();
+        }
+        engine.heapIsNearlyFull(() -> live);
+
+        scheduler.runAll();
+
+        assertThat(metrics.counter("storage.compactions").getCount()).isPositive();
+        assertThat(shard.rowCount()).isEqualTo(240);
+    }
 }

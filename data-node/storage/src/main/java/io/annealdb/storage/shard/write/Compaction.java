@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.write;
 
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
@@ -41,8 +42,16 @@ final class Compaction {
         if (inputs.isEmpty()) {
             return false;
         }
-        merge(inputs);
-        return true;
+        for (int count = inputs.size(); ; count--) {
+            try {
+                merge(inputs.subList(0, count));
+                return true;
+            } catch (HeapShortException e) {
+                if (count == 2) { // else without the largest: small files must not pile up
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Merges all files, if {@link #alike} says so. */

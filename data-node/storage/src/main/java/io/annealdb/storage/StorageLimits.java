@@ -46,4 +46,9 @@ public record StorageLimits(
             int seriesMax, int valuesPerTagMax, long compactBytesPerSecond, long freeBytesMin) {
         this(seriesMax, valuesPerTagMax, compactBytesPerSecond, freeBytesMin, 0);
     }
+
+    /** What must stay free on a disk of that size. */
+    public long reserve(long totalBytes) {
+        return Math.min(freeBytesMin, totalBytes / 2);
+    }
 }

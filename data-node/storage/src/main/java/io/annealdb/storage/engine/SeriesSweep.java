@@ -3,6 +3,7 @@ package io.annealdb.storage.engine;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.HeldShard;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,7 +28,10 @@ final class SeriesSweep {
     private final SeriesIndex index;
     private final InstantSource clock;
     private volatile boolean due;
-    private long sweptAt;
+    private long waitingSince;
+
+    /** Series that have gone since then: their turn comes after the next wait. */
+    private final RoaringBitmap goneLater = new RoaringBitmap();
 
     /** Whether files may name series that are gone. */
     private volatile boolean named;
@@ -47,7 +51,7 @@ final class SeriesSweep {
     }
 
     private boolean isLongAgo() {
-        return Math.abs(clock.millis() - sweptAt) >= READABLE.toMillis();
+        return Math.abs(clock.millis() - waitingSince) >= READABLE.toMillis();
     }
 
     /** Called while no shard of the database is being made: those that are opened later count. */
@@ -75,20 +79,29 @@ final class SeriesSweep {
         if (named && isLongAgo()) {
             forget();
         }
-        int gone = index.endSweep(held);
-        if (gone > 0) {
-            LOG.info("{} series are gone with their points, {} are left.", gone, index.size());
+        RoaringBitmap gone = index.endSweep(held);
+        if (gone.isEmpty()) {
+            return;
+        }
+        LOG.info(
+                "{} series are gone with their points, {} are left.",
+                gone.getCardinality(),
+                index.size());
+        if (named) {
+            goneLater.or(gone);
+        } else {
+            waitingSince = clock.millis();
             named = true;
-            sweptAt = clock.millis();
         }
     }
 
     private void forget() {
         try {
-            index.forgetGone();
-            named = false;
-        } catch (IOException e) {
+            named = !index.forgetGone(goneLater) || !goneLater.isEmpty();
+        } catch (IOException | UncheckedIOException e) {
             LOG.warn("Files go on to name series that are gone: {}", e.getMessage());
         }
+        goneLater.clear();
+        waitingSince = clock.millis();
     }
 }

@@ -33,7 +33,6 @@ final class WriteGate {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     private static final int LOOKS_PER_RESERVE = 16;
-    private static final long SIZE_PER_RESERVE = 2;
     private static final long SHARE_TO_SPARE = 8;
     private static final long SMALL_MERGE_SHARE = 4;
 
@@ -208,7 +207,7 @@ final class WriteGate {
     }
 
     private long reserve(Directory.Space space) {
-        return Math.min(options.limits().freeBytesMin(), space.totalBytes() / SIZE_PER_RESERVE);
+        return options.limits().reserve(space.totalBytes());
     }
 
     private void judge(Directory.Space space) {

@@ -51,14 +51,14 @@ final class GoneSeries {
      * Takes in those that nobody has asked for since {@link #beginSweep}.
      *
      * @param left all that there are, without those that shards hold; taken over
-     * @return how many are new here
+     * @return those that are new here
      */
-    int endSweep(RoaringBitmap left) {
+    RoaringBitmap endSweep(RoaringBitmap left) {
         left.andNot(asked);
         left.andNot(numbers);
         asked = null;
         numbers.or(left);
-        return left.getCardinality();
+        return left;
     }
 
     /** No file names them any more. */

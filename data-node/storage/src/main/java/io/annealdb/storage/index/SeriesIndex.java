@@ -97,7 +97,7 @@ public final class SeriesIndex implements Closeable {
         this.packedFrom = packedMin;
         this.numbers = new SeriesNumbers(options.seriesTableBytesMax(), metrics);
         this.catalog = new SeriesCatalog(this, numbers, gone);
-        this.packer = new SeriesPacker(this, numbers, gone, directory, folder);
+        this.packer = new SeriesPacker(this, numbers, gone, directory, folder, options.limits());
         this.admission = new SeriesAdmission(heap, numbers, gone, metrics);
     }
 
@@ -522,26 +522,32 @@ public final class SeriesIndex implements Closeable {
      * of a shard that was dropped.
      *
      * @param held those that shards hold
-     * @return how many are gone
+     * @return those that have gone
      */
-    public synchronized int endSweep(RoaringBitmap held) {
+    public synchronized RoaringBitmap endSweep(RoaringBitmap held) {
         RoaringBitmap left = new RoaringBitmap();
         numbers.sets().forEach(set -> left.or(set.numbers()));
         left.andNot(held);
-        int count = gone.endSweep(left);
+        RoaringBitmap went = gone.endSweep(left);
         admission.forget();
-        metrics.series.dec(count);
-        return count;
+        metrics.series.dec(went.getCardinality());
+        return went;
     }
 
-    /** Writes files anew that name many series which are gone, without these. */
-    public void forgetGone() throws IOException {
+    /**
+     * Writes files anew that name many series which are gone, without these.
+     *
+     * @param stillRead those that stay for this time
+     * @return false if a file was put off, and this is to be called again
+     */
+    public boolean forgetGone(RoaringBitmap stillRead) throws IOException {
         RoaringBitmap some;
         synchronized (this) {
-            some = gone.numbers().clone();
+            some = RoaringBitmap.andNot(gone.numbers(), stillRead);
         }
-        if (!some.isEmpty()) {
-            packer.forget(some);
+        try {
+            return some.isEmpty() || packer.forget(some);
+        } finally {
             synchronized (this) {
                 countHeap();
             }

@@ -1,7 +1,10 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.Each;
+import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.series.DamagedSeriesException;
+import io.annealdb.storage.series.FewSeries;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesFileMerge;
 import io.annealdb.storage.series.SeriesFileRebuild;
@@ -49,11 +52,18 @@ final class SeriesPacker {
     /** Of a file's series one such part must be gone before it is written anew for that alone. */
     private static final int GONE_SHARE = 4;
 
+    /** So many series that come back during a rewrite are written under the index's lock. */
+    private static final int RETURNED_MAX = 4_096;
+
+    /** A file of that size may use the disk's reserve: it is written to give room back. */
+    private static final long SMALL_BYTES = 1 << 20;
+
     private final SeriesIndex index;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
     private final Directory directory;
     private final SeriesFolder folder;
+    private final StorageLimits limits;
 
     /** The numbers of the files that are open. */
     private final Map<SeriesFile, Integer> names = new HashMap<>();
@@ -64,6 +74,9 @@ final class SeriesPacker {
     /** Files that cannot be rebuilt: the next start does without them. */
     private final Set<SeriesFile> damaged = new HashSet<>();
 
+    /** Numbers of files whose commit failed: the folder may name them until the next one. */
+    private final List<Integer> uncommitted = new ArrayList<>();
+
     private volatile boolean stopped;
 
     SeriesPacker(
@@ -71,7 +84,9 @@ final class SeriesPacker {
             SeriesNumbers numbers,
             GoneSeries gone,
             Directory directory,
-            SeriesFolder folder) {
+            SeriesFolder folder,
+            StorageLimits limits) {
+        this.limits = limits;
         this.index = index;
         this.numbers = numbers;
         this.gone = gone;
@@ -138,6 +153,22 @@ final class SeriesPacker {
                 files.stream().filter(file -> !damaged.contains(file)).map(names::get).toList(),
                 log,
                 end(files));
+        uncommitted.forEach(folder::remove);
+        uncommitted.clear();
+    }
+
+    /** As {@link #commit}; if that fails, new files are given up. */
+    private void commit(List<SeriesFile> files, int log, List<SeriesFile> added)
+            throws IOException {
+        try {
+            commit(files, log);
+        } catch (IOException | RuntimeException e) {
+            for (SeriesFile file : added) {
+                uncommitted.add(names.remove(file));
+                file.retire(() -> {});
+            }
+            throw e;
+        }
     }
 
     /** Above the numbers of all series in some files. */
@@ -243,7 +274,7 @@ final class SeriesPacker {
         synchronized (index) {
             List<SeriesFile> files = new ArrayList<>(numbers.files());
             files.add(file);
-            commit(files, log);
+            commit(files, log, List.of(file));
             numbers.endLeaving(files);
         }
         folder.removeOldLogs();
@@ -252,6 +283,9 @@ final class SeriesPacker {
 
     private void merge() throws IOException {
         for (List<SeriesFile> some = tooMany(); !stopped && !some.isEmpty(); some = tooMany()) {
+            if (!hasRoom(Each.sum(some, SeriesFile::bytes))) {
+                return;
+            }
             rewrite(some, new RoaringBitmap());
         }
     }
@@ -284,46 +318,88 @@ final class SeriesPacker {
      * Writes files anew without series that have long been gone, where these are many.
      *
      * @param some those that may be forgotten
+     * @return false if a file was put off: the disk has no room, or many of its series came back
      */
-    synchronized void forget(RoaringBitmap some) throws IOException {
+    synchronized boolean forget(RoaringBitmap some) throws IOException {
         pack();
+        boolean all = true;
         for (SeriesFile file : files()) {
             RoaringBitmap dropped = RoaringBitmap.and(some, file.numbers());
-            if (!stopped
-                    && GONE_SHARE * dropped.getLongCardinality()
-                            >= file.numbers().getLongCardinality()) {
-                rewrite(List.of(file), dropped);
+            synchronized (index) {
+                dropped.and(gone.numbers());
+            }
+            long series = file.numbers().getLongCardinality();
+            if (!stopped && GONE_SHARE * dropped.getLongCardinality() >= series) {
+                long left = series - dropped.getLongCardinality();
+                all &=
+                        hasRoom(file.bytes() * left / Math.max(1, series))
+                                && rewrite(List.of(file), dropped);
             }
         }
         merge();
+        return all;
     }
 
-    private void rewrite(List<SeriesFile> some, RoaringBitmap dropped) throws IOException {
+    private boolean hasRoom(long bytes) throws IOException {
+        if (bytes <= SMALL_BYTES || limits.freeBytesMin() == 0) {
+            return true;
+        }
+        Directory.Space space = directory.space();
+        return space.freeBytes() - bytes >= limits.reserve(space.totalBytes());
+    }
+
+    private boolean rewrite(List<SeriesFile> some, RoaringBitmap dropped) throws IOException {
         int series =
                 some.stream().mapToInt(file -> file.numbers().getCardinality()).sum()
                         - dropped.getCardinality();
         SeriesFileMerge merge = new SeriesFileMerge(some, dropped, () -> stopped);
-        replace(some, write(series, merge::write), dropped);
+        return replace(some, write(series, merge::write), dropped);
     }
 
-    private void replace(List<SeriesFile> some, SeriesFile merged, RoaringBitmap dropped)
+    /**
+     * @param dropped of the first of the old files
+     * @return false if too many of these have come back: then the old files stay
+     */
+    private boolean replace(List<SeriesFile> old, SeriesFile merged, RoaringBitmap dropped)
             throws IOException {
-        boolean done = false;
         synchronized (index) {
-            List<SeriesFile> files = new ArrayList<>(numbers.files());
-            files.set(files.indexOf(some.get(0)), merged);
-            files.removeAll(some);
-            if (gone.numbers().contains(dropped)) { // nobody has asked for one of them meanwhile
-                commit(files, folder.firstLog());
-                numbers.replaceFiles(files, dropped);
-                gone.forget(dropped);
-                done = true;
+            RoaringBitmap returned = RoaringBitmap.andNot(dropped, gone.numbers());
+            if (returned.getCardinality() > RETURNED_MAX) {
+                remove(merged);
+                return false;
             }
+            List<SeriesFile> added = withReturned(merged, old.get(0), returned);
+            List<SeriesFile> files = new ArrayList<>(numbers.files());
+            files.addAll(files.indexOf(old.get(0)), added);
+            files.removeAll(old);
+            commit(files, folder.firstLog(), added);
+            RoaringBitmap forgotten = RoaringBitmap.andNot(dropped, returned);
+            numbers.replaceFiles(files, forgotten);
+            gone.forget(forgotten);
         }
-        for (SeriesFile file : done ? some : List.of(merged)) {
-            int number = names.remove(file);
-            file.retire(() -> folder.remove(number));
+        old.forEach(this::remove);
+        return true;
+    }
+
+    /** Series that were asked for while a file was written without them get a small one. */
+    private List<SeriesFile> withReturned(SeriesFile merged, SeriesFile old, RoaringBitmap returned)
+            throws IOException {
+        if (returned.isEmpty()) {
+            return List.of(merged);
         }
+        try {
+            return List.of(
+                    merged,
+                    write(returned.getCardinality(), out -> FewSeries.copy(old, returned, out)));
+        } catch (IOException | RuntimeException e) {
+            remove(merged);
+            throw e;
+        }
+    }
+
+    private void remove(SeriesFile file) {
+        int number = names.remove(file);
+        file.retire(() -> folder.remove(number));
     }
 
     /** Ends what is under way, soon; nothing is begun any more. */

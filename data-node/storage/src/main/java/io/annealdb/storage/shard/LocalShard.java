@@ -164,16 +164,18 @@ public final class LocalShard implements Shard {
 
     /** Numbers of all series that the shard holds something of; none once it is closed. */
     public RoaringBitmap seriesIds() {
+        Snapshot now;
         state.maintenance().lock(); // files that come in have numbers before they are the shard's
         try {
             if (state.isClosed()) {
                 return new RoaringBitmap();
             }
-            try (Snapshot now = state.snapshot()) {
-                return now.ids();
-            }
+            now = state.snapshot();
         } finally {
             state.maintenance().unlock();
+        }
+        try (now) {
+            return now.ids(); // may look up millions of keys, for which no flush must wait
         }
     }
 

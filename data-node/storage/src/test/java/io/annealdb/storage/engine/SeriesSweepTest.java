@@ -108,12 +108,7 @@ class SeriesSweepTest {
         millis += 3_600_000;
         engine.sweepSeries(DATABASE);
         assertThat(heapBytes()).isLessThan(before + 100_000);
-        assertThat(
-                        disk.files().stream()
-                                .filter(path -> path.startsWith("series/" + DATABASE))
-                                .mapToLong(disk::sizeOf)
-                                .sum())
-                .isLessThan(2_000);
+        assertThat(seriesBytes(disk)).isLessThan(2_000);
         assertThat(read(stays, new SeriesPredicate.Every())).containsExactly(pod(1), pod(2));
         engine.close();
         engine = open(disk, 0);
@@ -239,5 +234,33 @@ class SeriesSweepTest {
         Set<String> all = new HashSet<>();
         model.values().forEach(all::addAll);
         assertThat(engine.seriesCounts()).containsEntry(DATABASE, all.size());
+    }
+
+    @Test
+    void seriesLeaveTheFilesThoughOthersGoEveryFewMinutes() throws IOException {
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        LocalEngine engine = open(disk, 0);
+        store(engine.openOrCreate(TestEngine.spec(1)), List.of(pod(0)));
+
+        for (int shard = 2; shard < 8; shard++) {
+            Shard goes = engine.openOrCreate(TestEngine.spec(shard));
+            int pods = shard == 2 ? 5_000 : 1;
+            int first = 10_000 * shard;
+            store(
+                    goes,
+                    IntStream.range(first, first + pods).mapToObj(SeriesSweepTest::pod).toList());
+            engine.drop(goes.spec().id());
+            engine.sweepSeriesIfDue();
+            millis += 300_000;
+        }
+
+        assertThat(seriesBytes(disk)).isLessThan(5_000);
+    }
+
+    private static long seriesBytes(SimulatedDirectory disk) {
+        return disk.files().stream()
+                .filter(path -> path.startsWith("series/" + DATABASE))
+                .mapToLong(disk::sizeOf)
+                .sum();
     }
 }

@@ -194,7 +194,7 @@ class SeriesIndexTest {
                     index.endSweep(held);
                     assertThat(index.size()).isEqualTo(numbers.size());
                 }
-                case 3 -> index.forgetGone();
+                case 3 -> index.forgetGone(new RoaringBitmap());
                 case 4 -> {
                     List<SeriesKey> some =
                             IntStream.range(first, first + random.nextInt(100))
@@ -248,7 +248,7 @@ class SeriesIndexTest {
                 case 1 -> {
                     index.beginSweep();
                     index.endSweep(new RoaringBitmap());
-                    index.forgetGone();
+                    index.forgetGone(new RoaringBitmap());
                 }
                 case 2 -> {
                     List<String> files =
@@ -473,7 +473,7 @@ class SeriesIndexTest {
         SeriesIndex index = open(new SimulatedDirectory(new Random(1)));
         number(index, 0, 100);
         index.beginSweep();
-        assertThat(index.endSweep(new RoaringBitmap())).isEqualTo(100);
+        assertThat(index.endSweep(new RoaringBitmap()).getCardinality()).isEqualTo(100);
         assertThat(metrics.series.getCount()).isZero();
         index.idOf(key(7));
         index.numbersOf(2, List.of(key(7), key(8)));

@@ -1,16 +1,16 @@
-package io.annealdb.storage.engine;
+package io.annealdb.storage;
 
 import java.io.IOException;
 
 /** Of several steps that are all to be taken, whichever fail. For one thread. */
-final class FirstFailure {
+public final class FirstFailure {
     private IOException first;
 
-    interface Step {
+    public interface Step {
         void run() throws IOException;
     }
 
-    void of(Step step) {
+    public void of(Step step) {
         try {
             step.run();
         } catch (IOException | RuntimeException e) {
@@ -23,8 +23,8 @@ final class FirstFailure {
         }
     }
 
-    /** To be called behind the last step; does nothing if none has failed. */
-    void rethrow() throws IOException {
+    /** To be called after the last step; does nothing if none has failed. */
+    public void rethrow() throws IOException {
         if (first != null) {
             throw first;
         }

@@ -18,6 +18,9 @@ public interface ShardScrub {
      */
     Optional<FileScrub> fileAfter(String name);
 
+    /** The highest name of a block file; {@code ""} if there is none. */
+    String lastFile();
+
     /**
      * Looks at what memory knows as well: log, deletes, manifest. What is damaged there is written
      * anew, and nothing is lost.

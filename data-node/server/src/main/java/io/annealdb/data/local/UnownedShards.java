@@ -136,20 +136,30 @@ final class UnownedShards {
         int removed = 0;
         try {
             for (ShardId id : engine.orphans().keySet()) {
-                if (image.hasDropped(id)) {
-                    engine.drop(id);
-                    removed++;
-                } else if (isCertifiedWithoutIt(image, id)) {
-                    engine.dropOrphans(id);
-                    LOG.info("Removed orphans of shard {}: its owners have a certificate.", id);
-                    removed++;
-                }
+                removed += dropOrphans(image, id) ? 1 : 0;
                 if (removed == most) {
                     return true;
                 }
             }
         } catch (IOException e) {
             LOG.error("orphans cannot be dropped: {}", e.toString());
+        }
+        return false;
+    }
+
+    private boolean dropOrphans(ClusterImage image, ShardId id) {
+        try {
+            if (image.hasDropped(id)) {
+                engine.drop(id);
+                return true;
+            }
+            if (isCertifiedWithoutIt(image, id)) {
+                engine.dropOrphans(id);
+                LOG.info("Removed orphans of shard {}: its owners have a certificate.", id);
+                return true;
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.error("orphans of shard {} cannot be removed: {}", id, e.toString());
         }
         return false;
     }

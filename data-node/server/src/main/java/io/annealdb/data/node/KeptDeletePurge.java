@@ -4,6 +4,7 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.storage.Engine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,14 +40,17 @@ final class KeptDeletePurge {
         if (Long.compareUnsigned(upTo, done) <= 0) {
             return;
         }
+        boolean all = true;
         for (DatabaseInfo database : image.get().databases()) {
             try {
                 engine.forgetKeptDeletes(database.name(), upTo);
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 LOG.warn("Deletes kept for {} stay: {}", database.name(), e.toString());
-                return;
+                all = false;
             }
         }
-        done = upTo;
+        if (all) {
+            done = upTo;
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.annealdb.storage.Fence;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -124,7 +125,7 @@ public final class Adoption {
         try {
             shard.settling().liftFence(fence.get().repairId());
             return true;
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             LOG.warn("The fence of shard {} stays: {}", shard.spec().id(), e.toString());
             return false;
         }
@@ -148,7 +149,7 @@ public final class Adoption {
                         certificate.repairId());
             }
             return true;
-        } catch (IOException | DamagedException e) {
+        } catch (IOException | UncheckedIOException | DamagedException e) {
             LOG.error(
                     "Shard {} cannot adopt the certificate of repair {}: {}",
                     certificate.shard(),

@@ -31,6 +31,7 @@ import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FileIntake;
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.storage.Settling;
 import io.annealdb.storage.Shard;
@@ -207,10 +208,12 @@ public final class RepairCalls implements Closeable {
     }
 
     public void ringEnded(RingEnded ended) {
+        FirstFailure failure = new FirstFailure();
+        for (ShardId shard : ended.shards().keySet()) {
+            failure.of(() -> ringEnded(shard, ended));
+        }
         try {
-            for (ShardId shard : ended.shards().keySet()) {
-                ringEnded(shard, ended);
-            }
+            failure.rethrow();
             payDebts(ended);
         } catch (IOException e) {
             throw new RefusedException("the end of the ring cannot be noted: " + e);

@@ -2,6 +2,7 @@ package io.annealdb.storage.engine;
 
 import com.google.common.collect.Maps;
 import io.annealdb.points.time.Scheduler;
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.LocalShard;

@@ -1,10 +1,12 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -64,11 +66,13 @@ final class Databases {
     }
 
     ShardScrub.Logs scrubSeries() throws IOException {
-        ShardScrub.Logs all = new ShardScrub.Logs(0, 0);
+        List<ShardScrub.Logs> all = new ArrayList<>();
+        FirstFailure failure = new FirstFailure();
         for (DatabaseStore store : stores()) {
-            all = all.and(store.index().scrub());
+            failure.of(() -> all.add(store.index().scrub()));
         }
-        return all;
+        failure.rethrow();
+        return all.stream().reduce(new ShardScrub.Logs(0, 0), ShardScrub.Logs::and);
     }
 
     /** The one whose series take most heap. */

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -248,12 +247,17 @@ final class DroppedFolders {
         return all;
     }
 
-    /** The one that has been here longest. */
-    synchronized Optional<ShardId> oldest() {
+    /** Those that may give way, by the time that they have been here. */
+    synchronized List<ShardId> oldestFirst() {
         return notes.values().stream()
                 .filter(note -> !note.goes())
-                .min(Comparator.comparingLong(Note::at))
-                .map(note -> note.entry().spec().id());
+                .sorted(Comparator.comparingLong(Note::at))
+                .map(note -> note.entry().spec().id())
+                .toList();
+    }
+
+    synchronized boolean isEmpty() {
+        return notes.isEmpty();
     }
 
     /** The folder has a new id, so that nobody knows what is missing in it (rules.md O2). */

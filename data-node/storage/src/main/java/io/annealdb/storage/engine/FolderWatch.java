@@ -1,5 +1,6 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;

@@ -8,6 +8,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;

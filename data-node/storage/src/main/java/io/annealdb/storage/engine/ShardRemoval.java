@@ -49,18 +49,30 @@ final class ShardRemoval {
     /** What was dropped gives way long before rows are refused. */
     void makeRoom() {
         try {
-            Optional<ShardId> oldest = dropped.oldest();
-            while (oldest.isPresent() && gate.isLow()) {
-                dropped.remove(oldest.get());
-                LOG.warn(
-                        "Shard {} was dropped, and cannot be brought back from this node any more:"
-                                + " the disk needs its room.",
-                        oldest.get());
-                oldest = dropped.oldest();
+            if (!dropped.isEmpty() && gate.isLow()) {
+                for (ShardId id : dropped.oldestFirst()) {
+                    if (giveWay(id) && !gate.isLow()) {
+                        break;
+                    }
+                }
             }
         } catch (IOException e) {
             LOG.warn("What was dropped does not give way: {}", e.toString());
         }
+    }
+
+    private boolean giveWay(ShardId id) {
+        try {
+            dropped.remove(id);
+        } catch (IOException e) {
+            LOG.warn("Dropped shard {} does not give way: {}", id, e.toString());
+            return false;
+        }
+        LOG.warn(
+                "Shard {} was dropped, and cannot be brought back from this node any more:"
+                        + " the disk needs its room.",
+                id);
+        return true;
     }
 
     void drop(ShardId id) throws IOException {

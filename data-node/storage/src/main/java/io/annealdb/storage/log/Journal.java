@@ -67,6 +67,7 @@ public final class Journal implements Closeable {
     private final TreeMap<Long, Integer> needed = new TreeMap<>();
 
     private long first; // 0 until one is kept
+    private boolean warned; // of shards that were not opened
 
     /** The segment that the next two are of. */
     private long segment;
@@ -288,8 +289,18 @@ public final class Journal implements Closeable {
 
     private void dropUnneeded() throws IOException {
         long oldest = Math.min(oldestNeeded(), log.newestNumber()); // a journal has a segment
+        long unheld = oldest;
         for (List<Found> each : finds.found.values()) {
             oldest = Math.min(oldest, segmentOf(each.get(0).place()));
+        }
+        if (unheld - oldest > SPARE_SEGMENTS && !warned) {
+            warned = true;
+            LOG.warn(
+                    "{} grows, and a start reads all of it into the heap: it holds rows of shards"
+                            + " that cannot be opened, {}. Have them opened, or move them to other"
+                            + " nodes.",
+                    FOLDER,
+                    finds.found.keySet());
         }
         if (first != 0 && oldest > first) {
             firstSegment.keep(oldest);

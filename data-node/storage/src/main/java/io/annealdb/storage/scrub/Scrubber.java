@@ -44,6 +44,10 @@ public final class Scrubber implements Closeable {
     private ScrubProgress progress;
     private long keptMillis;
     private Optional<FileScrub> current = Optional.empty();
+
+    /** Of the shard as the pass came to it: files may be written faster than they are read. */
+    private Optional<String> lastFile = Optional.empty();
+
     private long blocksCounted;
     private Scheduler.Task next = () -> {};
     private boolean closed;
@@ -107,20 +111,30 @@ public final class Scrubber implements Closeable {
             if (!progress.under()) {
                 progress = progress.began(startMillis);
                 keep();
-                read = count(engine.scrubSeries());
+                read = scrubSeries();
             }
             while (progress.under() && read < pace.stepBytes()) {
                 read += readOn(pace.stepBytes() - read);
             }
         } catch (IOException | RuntimeException e) {
             failures.inc();
-            LOG.warn("Scrub cannot go on with {}; it goes on behind it.", place(), e);
+            LOG.warn("Scrub cannot go on with {}; it goes on after it.", place(), e);
             passOver();
         }
         plan(
                 progress.under()
                         ? pace.pauseAfter(read, clock.millis() - startMillis)
                         : untilNextPass());
+    }
+
+    private long scrubSeries() {
+        try {
+            return count(engine.scrubSeries());
+        } catch (IOException | RuntimeException e) {
+            failures.inc();
+            LOG.warn("Scrub cannot read the series of a database; it goes on with the shards.", e);
+            return 0;
+        }
     }
 
     private void passOver() {
@@ -171,15 +185,21 @@ public final class Scrubber implements Closeable {
                         .min(Comparator.comparing(held -> held.spec().id()));
         if (shard.isEmpty()) {
             progress = progress.ended(clock.millis());
+            lastFile = Optional.empty();
             LOG.info("A scrub of all shards has come to its end.");
             keep();
             return 0;
         }
         ShardId id = shard.get().spec().id();
         String after = id.equals(from) ? progress.file() : "";
-        current = shard.get().scrub().fileAfter(after);
-        blocksCounted = 0;
+        lastFile = lastFile.filter(name -> id.equals(from)); // else that shard has gone
         progress = progress.at(id, after);
+        if (lastFile.isEmpty()) {
+            lastFile = Optional.of(shard.get().scrub().lastFile());
+        }
+        boolean more = after.compareTo(lastFile.get()) < 0;
+        current = more ? shard.get().scrub().fileAfter(after) : Optional.empty();
+        blocksCounted = 0;
         if (current.isPresent()) {
             return 0;
         }
@@ -195,6 +215,7 @@ public final class Scrubber implements Closeable {
     }
 
     private void shardDone() {
+        lastFile = Optional.empty();
         progress = progress.at(new ShardId(progress.shard().value() + 1), "");
     }
 

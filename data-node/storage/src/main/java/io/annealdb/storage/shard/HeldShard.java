@@ -510,6 +510,11 @@ public final class HeldShard implements Shard {
         }
 
         @Override
+        public String lastFile() {
+            return ask(shard -> shard.scrub().lastFile());
+        }
+
+        @Override
         public Logs logs() throws IOException {
             return use(shard -> shard.scrub().logs());
         }

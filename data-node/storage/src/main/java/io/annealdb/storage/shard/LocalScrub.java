@@ -41,6 +41,14 @@ final class LocalScrub implements ShardScrub {
         }
     }
 
+    @Override
+    public String lastFile() {
+        return shard.files().files().stream()
+                .map(file -> file.entry().name())
+                .max(Comparator.naturalOrder())
+                .orElse("");
+    }
+
     private final class PinnedScrub implements FileScrub {
         private final ShardFile file;
         private final BlockFileScrub scrub;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Delete;
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
@@ -11,8 +15,11 @@ import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -246,5 +253,30 @@ class ScrubberTest {
                 .start();
         time.pass(WEEK.multipliedBy(3));
         assertThat(count("bytes")).isZero();
+    }
+
+    @Test
+    void aPassEndsThoughFilesAreWrittenFasterThanItReads() throws IOException {
+        Fixture fixture = withFiles(1, 0);
+        Random noise = new Random(1);
+        for (int minute = 0; minute < 6; minute++) {
+            Rows.Builder rows = Rows.builder();
+            for (int row = 0; row < 20; row++) {
+                String text = new BigInteger(50_000, noise).toString(Character.MAX_RADIX);
+                rows.add(
+                        SeriesKey.ofCanonical("log"),
+                        20 * minute + row,
+                        new Stamp(1, 1, 1),
+                        Map.of("text", new FieldValue.StringValue(text)));
+            }
+            fixture.store(rows.build());
+            fixture.shard.flush();
+            if (minute == 0) {
+                start(fixture, bytesOfFiles(fixture) / 150);
+            }
+            time.pass(Duration.ofMinutes(1));
+        }
+
+        assertThat(ScrubProgress.read(fixture.disk).endedMillis()).isPositive();
     }
 }

@@ -195,4 +195,36 @@ class DigestTest {
             }
         }
     }
+
+    @Test
+    void latePointsOfAFewSeriesHaveNoOthersRead() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        fixture.store(hosts(2_000, 1, 0, 9));
+        fixture.shard.flush();
+        fixture.shard.root();
+        long before = fixture.shard.blocksRead();
+
+        fixture.store(hosts(20, 2, 5, 9));
+        assertThat(fixture.shard.root()).isEqualTo(fixture.model.root());
+        assertThat(fixture.shard.blocksRead() - before).isLessThan(100);
+
+        fixture.shard.flush();
+        fixture.restart();
+        assertThat(fixture.shard.root()).isEqualTo(fixture.model.root());
+        assertThat(fixture.shard.blocksRead()).isLessThan(100);
+    }
+
+    private static Rows hosts(int count, long hlc, long... times) {
+        Rows.Builder rows = Rows.builder();
+        for (int host = 0; host < count; host++) {
+            for (long time : times) {
+                rows.add(
+                        SeriesKey.ofCanonical("cpu,host=h" + host),
+                        time,
+                        new Stamp(hlc, 1, 1),
+                        Map.of("v", new FieldValue.FloatValue(hlc)));
+            }
+        }
+        return rows.build();
+    }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -67,17 +68,17 @@ final class DirtyCells {
     /**
      * Marks where blocks of one series lie over each other in two files.
      *
-     * @param sums corrects these series in place of a mark, unless they are a large part of all;
-     *     null if the shard is small
+     * @param sums corrects these series in place of a mark, unless they are a large part of all
      */
-    void markOverlaps(Snapshot snapshot, SharedSums sums) {
+    void markOverlaps(Snapshot snapshot, Supplier<SharedSums> sums) {
         RoaringBitmap shared = OverlappingSeries.of(snapshot);
         if (shared.isEmpty()) {
             return;
         }
         long series = snapshot.withoutCaches().ids().getLongCardinality();
         boolean few = shared.getLongCardinality() < series / SHARED_PART;
-        index.forEachKey(shared, (key, id) -> markOverlaps(snapshot, key, id, few ? sums : null));
+        index.forEachKey(
+                shared, (key, id) -> markOverlaps(snapshot, key, id, few ? sums.get() : null));
     }
 
     private record Stretch(long from, long to, int file) {}

@@ -23,17 +23,21 @@ import java.util.List;
  * may be wrong. Begun with the own sums of the files' footers; guarded by the digest.
  */
 final class RunningSums {
+    /** Where more than one of so many series overlap, reading their cells costs less. */
+    private static final int SHARED_PART = 16;
+
     private final DigestGrid grid = new DigestGrid();
     private final GridSum sum;
     private final DirtyCells dirty;
     private final CachedSum cached;
     private final int seriesMax;
-    private SharedSums shared; // of one walk over a cache; null if the shard is small
+    private SharedSums shared; // of one walk over a cache; null until a series needs it
+    private long sharedLeft; // how many more series that walk corrects one by one
     private int deletesSeen;
 
     /**
-     * @param seriesMax of a shard whose cells are read where series overlap; in one with more these
-     *     series are corrected one by one
+     * @param seriesMax of a shard whose cells are read where many series overlap; in one with more
+     *     all of these are corrected one by one
      */
     RunningSums(Snapshot snapshot, GridGeometry geometry, SeriesIndex index, int seriesMax) {
         this.seriesMax = seriesMax;
@@ -50,9 +54,8 @@ final class RunningSums {
             part.cache().digestedUpTo(-1);
             part.cache().forEachSeries(CachedSeries::forgetDigest);
         }
-        SharedSums files = sharedOf(snapshot);
-        dirty.markOverlaps(snapshot, files);
-        correct(files);
+        dirty.markOverlaps(snapshot, () -> shared(snapshot));
+        endCorrections();
         for (ShardFile file : snapshot.files()) {
             for (int i = file.entry().deletesApplied(); i < snapshot.deletes().size(); i++) {
                 dirty.markHidden(file.file(), snapshot.deletes().get(i));
@@ -61,17 +64,27 @@ final class RunningSums {
         deletesSeen = snapshot.deletes().size();
     }
 
-    private SharedSums sharedOf(Snapshot snapshot) {
-        boolean large =
-                snapshot.files().stream()
-                        .map(ShardFile::file)
-                        .anyMatch(file -> !file.isLoaded() || file.seriesCount() > seriesMax);
-        return large ? new SharedSums(snapshot, sum) : null;
+    private void beginCorrections(Snapshot snapshot) {
+        sharedLeft = 0;
+        for (ShardFile each : snapshot.files()) {
+            BlockFile file = each.file();
+            boolean large = !file.isLoaded() || file.seriesCount() > seriesMax;
+            sharedLeft =
+                    Math.max(sharedLeft, large ? Long.MAX_VALUE : file.seriesCount() / SHARED_PART);
+        }
     }
 
-    private void correct(SharedSums sums) {
-        if (sums != null) {
-            sums.correct(grid);
+    private SharedSums shared(Snapshot snapshot) {
+        if (shared == null) {
+            shared = new SharedSums(snapshot, sum);
+        }
+        return shared;
+    }
+
+    private void endCorrections() {
+        if (shared != null) {
+            shared.correct(grid);
+            shared = null;
         }
     }
 
@@ -118,10 +131,9 @@ final class RunningSums {
     void addFlushed(Snapshot snapshot, List<ShardFile> written) {
         RowCache cache = snapshot.flushing();
         if (cache.digestedMark() < 0) {
-            shared = sharedOf(snapshot);
+            beginCorrections(snapshot);
             cache.forEachSeries(series -> markUnlessApart(snapshot, cache, series));
-            correct(shared);
-            shared = null;
+            endCorrections();
             written.forEach(file -> grid.add(file.file().digest()));
             cache.digestedUpTo(snapshot.flushingMark());
         }
@@ -148,7 +160,7 @@ final class RunningSums {
             return;
         }
         cached.beginWalk();
-        shared = sharedOf(snapshot);
+        beginCorrections(snapshot);
         cache.forEachSeries(
                 series -> {
                     CacheRuns fresh =
@@ -164,8 +176,7 @@ final class RunningSums {
                     }
                 });
         cached.endWalk();
-        correct(shared);
-        shared = null;
+        endCorrections();
         cache.digestedUpTo(mark);
     }
 
@@ -176,9 +187,10 @@ final class RunningSums {
      */
     private void overlapping(
             Snapshot snapshot, CachedSeries series, CacheRuns rows, boolean added) {
-        if (shared != null
+        if (sharedLeft > 0
                 && snapshot.deletesFor(series.key(), rows.minTime(), rows.maxTime()).isEmpty()) {
-            shared.merge(series, rows, added);
+            sharedLeft--;
+            shared(snapshot).merge(series, rows, added);
         } else {
             dirty.mark(rows, GridGeometry.bucket(sum.hash().series(series.key())));
         }

@@ -15,8 +15,7 @@ import java.util.List;
 /**
  * Corrects sums where several parts of a shard have rows of one series and one time: takes out what
  * the parts come to one by one, and puts in what they come to merged. That reads these series
- * alone, where a cell of a very large shard has a hundred thousand others. No delete may reach the
- * rows. For one thread.
+ * alone, where a cell has a 64th of all. No delete may reach the rows. For one thread.
  */
 final class SharedSums {
     private final Snapshot snapshot;

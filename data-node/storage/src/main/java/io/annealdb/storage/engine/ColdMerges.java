@@ -1,11 +1,13 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.points.ShardId;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,20 +21,24 @@ final class ColdMerges {
 
     private final Collection<HeldShard> shards;
     private final Duration coldAfter;
+    private final Predicate<ShardId> spared;
     private final InstantSource clock;
     private final StorageMetrics metrics;
     private final long beganMillis;
 
     /**
      * @param coldAfter a shard is cold that was not written to for so long; zero: none is merged
+     * @param spared shards that are not to be rewritten at present
      */
     ColdMerges(
             Collection<HeldShard> shards,
             Duration coldAfter,
+            Predicate<ShardId> spared,
             InstantSource clock,
             StorageMetrics metrics) {
         this.shards = shards;
         this.coldAfter = coldAfter;
+        this.spared = spared;
         this.clock = clock;
         this.metrics = metrics;
         this.beganMillis = clock.millis();
@@ -48,7 +54,8 @@ final class ColdMerges {
         for (HeldShard shard : shards) {
             if (merging < AT_ONCE
                     && Math.max(beganMillis, shard.lastWriteMillis()) <= coldBefore
-                    && shard.restsUnmerged()) {
+                    && shard.restsUnmerged()
+                    && !spared.test(shard.spec().id())) {
                 merging++;
                 merge(shard);
             }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.points.ShardId;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.LocalShard;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,22 +30,26 @@ final class IdleFlush {
     private final Collection<LocalShard> shards;
     private final Duration pause;
     private final Duration coldAfter;
+    private final Predicate<ShardId> spared;
     private final InstantSource clock;
     private final StorageMetrics metrics;
     private final long beganMillis;
 
     /**
      * @param shards those that are open, as they come and go
+     * @param spared shards that are not to be rewritten at present for being idle or cold
      */
     IdleFlush(
             Collection<LocalShard> shards,
             Duration pause,
             Duration coldAfter,
+            Predicate<ShardId> spared,
             InstantSource clock,
             StorageMetrics metrics) {
         this.shards = shards;
         this.pause = pause;
         this.coldAfter = coldAfter;
+        this.spared = spared;
         this.clock = clock;
         this.beganMillis = clock.millis();
         this.metrics = metrics;
@@ -69,7 +75,7 @@ final class IdleFlush {
                 if (due && shard.hasUnflushedRows()) {
                     shard.flush();
                 }
-                if (idle) {
+                if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();
                 }
                 merging = merging || isMerging(shard, paused);
@@ -82,7 +88,7 @@ final class IdleFlush {
 
     /** Has its files merged, if that is due. */
     private boolean isMerging(LocalShard shard, long paused) {
-        return isCold(shard) && shard.upkeep().mergeCold()
+        return isCold(shard) && !spared.test(shard.spec().id()) && shard.upkeep().mergeCold()
                 || paused >= SHORT_PAUSE.toMillis()
                         && !shard.hasUnflushedRows()
                         && shard.upkeep().mergeAlike();

@@ -22,6 +22,7 @@ import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.shard.MergedNames;
 import io.annealdb.storage.shard.state.FieldInterner;
 import io.annealdb.storage.shard.state.Merge;
+import io.annealdb.storage.shard.state.Rewritten;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.Closeable;
 import java.io.IOException;
@@ -82,6 +83,7 @@ public final class LocalEngine implements Engine {
     private final ShardOwner owner;
     private final SeriesHeap seriesHeap;
     private Scheduler.Task idleFlushes = () -> {};
+    private final PurgePauses purgePauses;
     private final ColdMerges coldMerges;
     private final FolderWatch folderWatch;
     private Scheduler.Task rests = () -> {};
@@ -139,7 +141,10 @@ public final class LocalEngine implements Engine {
         this.removal =
                 new ShardRemoval(
                         root, clock, identity.shards(), shards, databases, dropped, orphans, gate);
-        this.coldMerges = new ColdMerges(shards.all(), options.coldAfter(), clock, metrics);
+        this.purgePauses = new PurgePauses(clock);
+        this.coldMerges =
+                new ColdMerges(
+                        shards.all(), options.coldAfter(), purgePauses::isPaused, clock, metrics);
         this.folderWatch = new FolderWatch(identity, journal, shards.all(), owner, metrics);
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
@@ -158,8 +163,9 @@ public final class LocalEngine implements Engine {
         try {
             HeldShard shard = shards.get(List.of(id)).get(0);
             boolean purges = merge == Merge.FULL && shard.hasDeletes();
-            shard.merge(merge);
+            Rewritten rewritten = shard.merge(merge);
             if (purges) {
+                purgePauses.purged(id, rewritten);
                 databases
                         .known(shard.spec().database())
                         .ifPresent(store -> store.sweep().makeDue());
@@ -236,7 +242,12 @@ public final class LocalEngine implements Engine {
         if (!options.flushAfterIdle().isZero()) {
             IdleFlush idle =
                     new IdleFlush(
-                            open, options.flushAfterIdle(), options.coldAfter(), clock, metrics);
+                            open,
+                            options.flushAfterIdle(),
+                            options.coldAfter(),
+                            purgePauses::isPaused,
+                            clock,
+                            metrics);
             idleFlushes = scheduler.every(idle.interval(), idle::look);
         }
     }
@@ -357,7 +368,7 @@ public final class LocalEngine implements Engine {
     }
 
     private void giveBackHeap() {
-        shards.all().forEach(HeldShard::restIfItHasDeletes); // not those with rows in memory
+        shards.all().forEach(HeldShard::restForHeap); // not those with rows in memory
         for (LocalShard shard : open) {
             try {
                 shard.giveBackHeap();

@@ -22,6 +22,7 @@ import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.Merge;
+import io.annealdb.storage.shard.state.Rewritten;
 import io.annealdb.storage.shard.state.ShardCondition;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class HeldShard implements Shard {
     private boolean gone;
 
     /** How often {@link #restUnlessUsed} has found it unused in a row. */
-    private int unused;
+    private volatile int unused;
 
     public HeldShard(
             ShardSpec spec,
@@ -228,11 +229,12 @@ public final class HeldShard implements Shard {
     }
 
     /**
-     * As {@link #rest}, if it has deletes: they take heap in each of the shards that they went to.
+     * As {@link #rest}, when the heap is short: if nobody has used it for some seconds, or it has
+     * deletes, which take heap in each of the shards that they went to.
      */
-    public void restIfItHasDeletes() {
+    public void restForHeap() {
         LocalShard shard = open;
-        if (shard != null && shard.hasDeletes()) {
+        if (shard != null && (unused > 1 || shard.hasDeletes())) {
             rest();
         }
     }
@@ -252,6 +254,11 @@ public final class HeldShard implements Shard {
     /** The same, if all of them are visible and it need not be opened to say so. */
     Optional<RoaringBitmap> visibleAtRest() {
         return atRest().filter(resting -> !resting.deletes()).flatMap(Rest::series);
+    }
+
+    /** A view for its series, which keeps no shard open that could name them at rest. */
+    LocalView viewOfSeries() throws IOException {
+        return isOpen() && !hasDeletes() ? look(LocalShard::view) : view();
     }
 
     SeriesIndex index() {
@@ -290,12 +297,8 @@ public final class HeldShard implements Shard {
     }
 
     /** Runs a merge that it has planned; if it has come to rest since, it does so again. */
-    public void merge(Merge merge) throws IOException {
-        lookAndRest(
-                shard -> {
-                    shard.upkeep().run(merge);
-                    return shard;
-                });
+    public Rewritten merge(Merge merge) throws IOException {
+        return lookAndRest(shard -> shard.upkeep().run(merge));
     }
 
     /** When it was last written to, as far as that is known; 0: not since the start. */

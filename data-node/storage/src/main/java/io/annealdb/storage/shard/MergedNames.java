@@ -61,8 +61,10 @@ public final class MergedNames extends IndexedNames {
 
     /** All visible series that match, and perhaps others. */
     private static RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
-        try (LocalView view = view(shard)) {
+        try (LocalView view = shard.viewOfSeries()) {
             return view.hasDeletes() ? view.visible(predicate) : view.held();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 

@@ -131,6 +131,7 @@ class IdleFlushTest {
                             shards,
                             PAUSE,
                             cold,
+                            id -> false,
                             () -> now[0],
                             new StorageMetrics(new MetricRegistry()));
             now[0] = Instant.EPOCH.plus(cold).minusMillis(1);
@@ -157,6 +158,7 @@ class IdleFlushTest {
                         List.of(shards),
                         PAUSE,
                         Duration.ZERO,
+                        id -> false,
                         () -> Instant.EPOCH.plus(pause),
                         new StorageMetrics(new MetricRegistry()))
                 .look();

@@ -224,6 +224,7 @@ class ManyShardsTest {
                 new ColdMerges(
                         List.of(shard),
                         coldAfter,
+                        id -> false,
                         () -> Instant.ofEpochMilli(now.get()),
                         new StorageMetrics(new MetricRegistry()));
         merges.look();

@@ -176,4 +176,41 @@ class MergeGroupsTest {
         assertThat(fixture.blockFiles()).hasSize(8);
         assertThat(fixture.shard.digest().total().values()).isEqualTo(479);
     }
+
+    private static void storeText(Fixture fixture, int series, int time, int characters)
+            throws IOException {
+        Random noise = new Random(time);
+        Rows.Builder rows = Rows.builder();
+        byte[] text = new byte[characters * 3 / 4];
+        for (int host = 0; host < series; host++) {
+            noise.nextBytes(text);
+            rows.add(
+                    SeriesKey.ofCanonical("log,host=h" + host),
+                    time,
+                    new Stamp(1 + time, 1, 1),
+                    Map.of(
+                            "v",
+                            new FieldValue.StringValue(Base64.getEncoder().encodeToString(text))));
+        }
+        fixture.shard.store(rows.build());
+        fixture.shard.flush();
+    }
+
+    @Test
+    void aLargeFileIsRewrittenForLatePointsOfManySeriesButNotOfFew() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        storeText(fixture, 1_000, 5, 12_000);
+        String large = fixture.blockFiles().get(0);
+        storeText(fixture, 2, 3, 10);
+        storeText(fixture, 2, 5, 10);
+
+        fixture.shard.compactFully();
+
+        assertThat(fixture.blockFiles()).hasSize(2).contains(large);
+        assertThat(TestEngine.opened(fixture.shard).upkeep().mergeCold()).isFalse();
+
+        storeText(fixture, 300, 4, 10);
+        fixture.shard.compactFully();
+        assertThat(fixture.blockFiles()).hasSize(1).doesNotContain(large);
+    }
 }

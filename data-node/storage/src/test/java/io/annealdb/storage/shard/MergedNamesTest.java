@@ -173,4 +173,21 @@ class MergedNamesTest {
         assertThatThrownBy(() -> engine.names(IDS.subList(0, 2), () -> {}))
                 .hasMessageContaining("another database");
     }
+
+    @Test
+    void aDashboardThatAsksForNamesKeepsNoShardOpen() throws IOException {
+        for (ShardId id : IDS) {
+            shard(id).store(source.scattered(2, source.nextStamp(), true));
+            shard(id).flush();
+        }
+        HeldShard first = shard(IDS.get(0));
+        Collection<String> names = merged().measurements(EVERY, MeasurementRange.ALL);
+
+        for (int refresh = 0; refresh < 5; refresh++) {
+            assertThat(merged().measurements(EVERY, MeasurementRange.ALL)).isEqualTo(names);
+            first.restUnlessUsed(2);
+        }
+
+        assertThat(first.isOpen()).isFalse();
+    }
 }

@@ -1,18 +1,29 @@
 package io.annealdb.storage.shard.write;
 
+import io.annealdb.points.Each;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.MergeHeap;
 import io.annealdb.storage.shard.state.ShardFile;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /**
  * Which files of a shard a full compaction merges with each other: all, or those of neighbouring
- * times as far as the heap has room for it.
+ * times as far as the heap has room for it. A large file stays by itself beside a few late points.
  */
 final class MergeGroups {
+    /** A smaller file is rewritten for however little. */
+    private static final long LARGE_BYTES = 8L << 20;
+
+    /** A large file is rewritten once the others have one such part of its bytes, */
+    private static final int BYTES_PART = 64;
+
+    /** or of its keys: a series that overlaps in two files is slower to read and to sum. */
+    private static final int KEYS_PART = 16;
+
     private MergeGroups() {}
 
     static List<List<ShardFile>> of(List<ShardFile> files, EngineOptions options) {
@@ -24,10 +35,30 @@ final class MergeGroups {
             while (to < sorted.size() && fit(sorted.subList(from, to + 1), options)) {
                 to++;
             }
-            groups.add(List.copyOf(sorted.subList(from, to)));
+            groups.addAll(sparingLarge(List.copyOf(sorted.subList(from, to))));
             from = to;
         }
         return groups;
+    }
+
+    /** Else one late point a day would have years of shards rewritten, and backed up, daily. */
+    private static List<List<ShardFile>> sparingLarge(List<ShardFile> group) {
+        ShardFile largest = Collections.max(group, Comparator.comparingLong(MergeGroups::bytes));
+        List<ShardFile> others = Each.filter(group, file -> file != largest);
+        boolean spared =
+                !others.isEmpty()
+                        && bytes(largest) >= LARGE_BYTES
+                        && Each.sum(others, MergeGroups::bytes) < bytes(largest) / BYTES_PART
+                        && Each.sum(others, MergeGroups::keyBytes) < keyBytes(largest) / KEYS_PART;
+        return spared ? List.of(List.of(largest), others) : List.of(group);
+    }
+
+    private static long bytes(ShardFile file) {
+        return file.file().bytes();
+    }
+
+    private static long keyBytes(ShardFile file) {
+        return MergeHeap.keyBytes(List.of(file.file()));
     }
 
     /**

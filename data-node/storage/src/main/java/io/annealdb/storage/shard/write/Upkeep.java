@@ -2,8 +2,11 @@ package io.annealdb.storage.shard.write;
 
 import io.annealdb.storage.HeapShortException;
 import io.annealdb.storage.shard.state.Merge;
+import io.annealdb.storage.shard.state.Rewritten;
+import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +132,8 @@ public final class Upkeep {
     }
 
     /** Runs a merge that was planned, on the caller's thread. */
-    public void run(Merge merge) {
+    public Rewritten run(Merge merge) {
+        List<ShardFile> before = shard.files().files();
         synchronized (this) {
             running = true;
         }
@@ -154,6 +158,7 @@ public final class Upkeep {
                 running = false;
             }
         }
+        return Rewritten.between(before, shard.files().files());
     }
 
     /** Where disk or heap have no room for all files, small ones must not pile up meanwhile. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -25,10 +26,16 @@ import javax.net.ssl.SSLParameters;
 public final class InfluxHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+    private static final Duration PING_EVERY = Duration.ofSeconds(10);
+
+    /** A node whose disk hangs answers pings, but perhaps never this write. */
+    private static final Duration WRITE_MAX = Duration.ofMinutes(2);
+
     private static final int OK_MAX = 299;
 
     private final Optional<String> authorization;
     private final String scheme;
+    private final Duration pingEvery;
     private final HttpClient client;
 
     /** For data nodes that speak HTTP and want no user. */
@@ -41,6 +48,11 @@ public final class InfluxHttp {
      * @param trust with one, HTTPS is spoken
      */
     public InfluxHttp(Optional<String> authorization, Optional<SSLContext> trust) {
+        this(authorization, trust, PING_EVERY);
+    }
+
+    InfluxHttp(Optional<String> authorization, Optional<SSLContext> trust, Duration pingEvery) {
+        this.pingEvery = pingEvery;
         this.authorization = authorization;
         scheme = trust.isPresent() ? "https" : "http";
         HttpClient.Builder builder =
@@ -126,22 +138,37 @@ public final class InfluxHttp {
                         .header("Accept", accepted)
                         .POST(BodyPublishers.ofString("q=" + encode(influxQl)));
         authorization.ifPresent(text -> request.header("Authorization", text));
+        ReplyWatch watch = watch(address);
+        HttpResponse<InputStream> response =
+                watch.await(client.sendAsync(request.build(), BodyHandlers.ofInputStream()));
+        if (response.statusCode() > OK_MAX) {
+            response.body().close();
+            throw new IOException(
+                    address
+                            + ": "
+                            + response.headers()
+                                    .firstValue("X-Influxdb-Error")
+                                    .orElse("HTTP " + response.statusCode()));
+        }
+        return watch.watched(response.body());
+    }
+
+    private ReplyWatch watch(String address) {
+        return new ReplyWatch(address, pingEvery, () -> answersPing(address));
+    }
+
+    /** Any status will do. */
+    private boolean answersPing(String address) {
+        HttpRequest ping =
+                HttpRequest.newBuilder(uri(address, "/ping", Map.of())).timeout(pingEvery).build();
         try {
-            HttpResponse<InputStream> response =
-                    client.send(request.build(), BodyHandlers.ofInputStream());
-            if (response.statusCode() > OK_MAX) {
-                response.body().close();
-                throw new IOException(
-                        address
-                                + ": "
-                                + response.headers()
-                                        .firstValue("X-Influxdb-Error")
-                                        .orElse("HTTP " + response.statusCode()));
-            }
-            return response.body();
+            client.send(ping, BodyHandlers.ofInputStream()).body().close();
+            return true;
+        } catch (IOException e) {
+            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + address + " was asked", e);
+            return false;
         }
     }
 
@@ -172,6 +199,7 @@ public final class InfluxHttp {
         return send(
                 address,
                 HttpRequest.newBuilder(uri(address, path, parameters))
+                        .timeout(WRITE_MAX)
                         .POST(BodyPublishers.ofByteArray(body)));
     }
 
@@ -179,11 +207,14 @@ public final class InfluxHttp {
         authorization.ifPresent(text -> request.header("Authorization", text));
         try {
             HttpResponse<String> response =
-                    client.send(request.build(), BodyHandlers.ofString(StandardCharsets.UTF_8));
+                    watch(address)
+                            .await(
+                                    client.sendAsync(
+                                            request.build(),
+                                            BodyHandlers.ofString(StandardCharsets.UTF_8)));
             return new Answer(response.statusCode(), response.body());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + address + " was asked", e);
+        } catch (InterruptedIOException e) {
+            throw e;
         } catch (SSLException e) {
             throw new IOException(
                     address

@@ -51,7 +51,6 @@ spec:
   serviceName: annealdb-data
   replicas: 3
   podManagementPolicy: Parallel
-  # In an upgrade the next one waits until this one has taken most of what it missed.
   minReadySeconds: 30
   selector:
     matchLabels: *labels
@@ -106,6 +105,10 @@ spec:
             - {name: http, containerPort: 8086}
             - {name: gossip, containerPort: 8087}
             - {name: calls, containerPort: 8088}
+          lifecycle:
+            # Services go on to send it new connections for a moment.
+            preStop:
+              exec: {command: [sleep, "5"]}
           # Starting: nothing answers until the logs are read and, the first time, a meta node has taken it in.
           startupProbe:
             httpGet: {path: /ping, port: http}
@@ -117,9 +120,10 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # but is not ready: the service annealdb sends it no writes.
+          # but is not ready: the service annealdb sends it no writes. Nor is it ready before it has received the
+          # hints of what it missed: in an upgrade the next pod, which holds them, waits.
           readinessProbe:
-            httpGet: {path: /health, port: http}
+            httpGet: {path: "/health?caught-up=true", port: http}
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 2

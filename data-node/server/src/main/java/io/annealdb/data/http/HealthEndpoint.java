@@ -38,6 +38,9 @@ final class HealthEndpoint implements Endpoint {
     @Override
     public void serve(Exchange exchange) throws IOException {
         Optional<String> found = node.trouble();
+        if (found.isEmpty() && "true".equals(exchange.query().get("caught-up"))) {
+            found = node.catchingUp();
+        }
         exchange.reply(
                 found.isEmpty() ? 200 : 503,
                 "application/json",

@@ -15,7 +15,10 @@ import java.lang.management.ManagementFactory;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,12 +34,15 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.server.handler.StatisticsHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The InfluxDB 1.x API of a data node. Serves from {@link #start} until {@link #close}, which lets
  * requests in progress end, for a while.
  */
 public final class HttpServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final Set<String> POST = Set.of("POST");
 
     /** In a heap of 2 GB, half a million series with five tags each. */
@@ -64,7 +70,9 @@ public final class HttpServer implements AutoCloseable {
 
     private static final long STOP_MS = 5_000;
 
-    /** How long a stop waits for a connection on which nothing happens. */
+    /** How long a stop then waits for connections to close, and for one that is idle. */
+    private static final long CLOSE_MS = 1_000;
+
     private static final long SHUTDOWN_IDLE_MS = 50;
 
     private final Server server;
@@ -107,7 +115,6 @@ public final class HttpServer implements AutoCloseable {
         connector.setHost(config.bind().getHostString());
         connector.setPort(config.bind().getPort());
         connector.setIdleTimeout(config.idleTimeout().toMillis());
-        connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
         server.addConnector(connector);
         NetworkConnectionLimit connections =
                 new NetworkConnectionLimit(connectionsMax(config.limits()), server);
@@ -130,7 +137,7 @@ public final class HttpServer implements AutoCloseable {
                         threads);
         server.setHandler(new GracefulHandler(RequestCounts.around(router, metrics)));
         server.setErrorHandler(new MalformedRequests());
-        server.setStopTimeout(STOP_MS);
+        server.setStopTimeout(CLOSE_MS);
         HttpServer started = new HttpServer(server, connector, queries);
         try {
             server.start();
@@ -311,9 +318,25 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         try {
+            finishRequests();
+            connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
             server.stop();
         } catch (Exception e) {
             throw new IllegalStateException("the HTTP server does not stop: " + e.getMessage(), e);
+        }
+    }
+
+    /** Before connections get their short timeout, which would cut off a client that pauses. */
+    private void finishRequests() throws ExecutionException {
+        connector.close();
+        try {
+            server.getDescendant(GracefulHandler.class)
+                    .shutdown()
+                    .get(STOP_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            LOG.info("Requests that have not ended within {} ms are broken off.", STOP_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -147,7 +147,10 @@ final class ClientSide {
                         accounts,
                         metrics,
                         statistics::now,
-                        health(trouble, parts),
+                        health(
+                                trouble,
+                                parts,
+                                new CatchUp(parts::hintHolders, around.steady()::millis)),
                         new Console(
                                 new LiveCluster(
                                         parts.self(),
@@ -176,8 +179,14 @@ final class ClientSide {
         }
     }
 
-    private static NodeHealth health(Supplier<Optional<String>> trouble, DataNodeParts parts) {
+    private static NodeHealth health(
+            Supplier<Optional<String>> trouble, DataNodeParts parts, CatchUp catchUp) {
         return new NodeHealth() {
+            @Override
+            public Optional<String> catchingUp() {
+                return catchUp.pending();
+            }
+
             @Override
             public Optional<String> trouble() {
                 return trouble.get();

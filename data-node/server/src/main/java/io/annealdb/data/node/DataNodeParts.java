@@ -28,6 +28,7 @@ import io.annealdb.storage.scrub.Scrubber;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -311,6 +312,11 @@ public final class DataNodeParts implements Closeable {
 
     public Peers peers() {
         return peers;
+    }
+
+    /** The live peers that may hold hints for this node, by name. */
+    List<String> hintHolders() {
+        return watch.behind().stream().map(image()::nameOf).toList();
     }
 
     /** Which owner of a shard a query through this node reads. */

@@ -71,6 +71,13 @@ final class Forwarding {
         }
     }
 
+    /** As {@link SendQueue#finish}. */
+    void finish(long deadline) throws InterruptedException {
+        for (SendQueue queue : queues) {
+            queue.finish(deadline);
+        }
+    }
+
     /** Drops what waits. */
     void close() {
         queues.forEach(SendQueue::close);

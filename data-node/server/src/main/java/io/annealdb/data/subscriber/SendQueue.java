@@ -121,8 +121,17 @@ final class SendQueue {
         }
     }
 
+    /** Takes no more writes, and sends those that wait until a time of {@link System#nanoTime}. */
+    void finish(long deadline) throws InterruptedException {
+        senders.shutdown();
+        senders.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
     /** Drops what waits. */
     void close() {
-        senders.shutdownNow().forEach(waiting -> room.giveBack(((Sending) waiting).bytes));
+        for (Runnable waiting : senders.shutdownNow()) {
+            room.giveBack(((Sending) waiting).bytes);
+            counters.dropped().mark();
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -25,6 +26,9 @@ import javax.net.ssl.SSLContext;
  * node that a client writes through does so: each write is forwarded once.
  */
 public final class SubscribedWriter implements PointsWriter, Closeable {
+    /** How long a stop waits for copies to be sent. */
+    private static final Duration FINISH = Duration.ofSeconds(2);
+
     private final PointsWriter points;
     private final ClusterView cluster;
     private final SubscriberSettings settings;
@@ -123,6 +127,15 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
 
     @Override
     public void close() {
-        forwardings.values().forEach(Forwarding::close);
+        long deadline = System.nanoTime() + FINISH.toNanos();
+        try {
+            for (Forwarding each : forwardings.values()) {
+                each.finish(deadline);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            forwardings.values().forEach(Forwarding::close);
+        }
     }
 }

@@ -215,4 +215,23 @@ class HttpLimitsTest {
         assertThat(HttpServer.connectionsMax(new HttpLimits(7, 0, 0, 0, Duration.ZERO)))
                 .isEqualTo(7);
     }
+
+    @Test
+    void aWriteThatPausesWhileTheNodeStopsIsFinished() throws Exception {
+        ServedApi api = new ServedApi(writes(1, 1, 60_000));
+        try (Socket slow =
+                sends(
+                        api,
+                        "POST /write?db=db HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n"
+                                + "Expect: 100-continue\r\n\r\n")) {
+            assertThat(slow.getInputStream().read()).as("it is being served").isEqualTo('H');
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(api::close);
+            Awaitility.await().during(Duration.ofMillis(400)).until(() -> !stopped.isDone());
+
+            slow.getOutputStream().write("m v=1".getBytes(StandardCharsets.UTF_8));
+
+            assertThat(slow.getInputStream().readAllBytes()).asString().contains("HTTP/1.1 204");
+            stopped.join();
+        }
+    }
 }

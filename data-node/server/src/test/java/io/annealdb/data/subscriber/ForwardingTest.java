@@ -203,4 +203,15 @@ class ForwardingTest {
         assertThat(arrived).containsExactly("m,t=a v=1.0 1");
         assertThat(counters.skipped().getCount()).isEqualTo(2);
     }
+
+    @Test
+    void whatWaitsIsSentBeforeAStop() throws Exception {
+        Forwarding stopping = to(true, named(""));
+        stopping.offer(rows(1));
+        stopping.offer(rows(2));
+
+        stopping.finish(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+
+        assertThat(arrived).hasSize(2);
+    }
 }

@@ -1,0 +1,45 @@
+package io.annealdb.data.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Whether a node has received its hints since its start. An upgrade must not stop the next node
+ * before: hints on a node that is away are missing from answers, and nothing says so. Any thread
+ * may ask.
+ */
+final class CatchUp {
+    /** Hints that cannot be delivered must not keep all clients from a node for ever. */
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private final Supplier<List<String>> holders;
+    private final LongSupplier millis;
+    private final long startMillis;
+    private volatile boolean over;
+
+    /**
+     * @param holders names of the live peers that have not said that they hold no hints for it
+     * @param millis of a steady clock
+     */
+    CatchUp(Supplier<List<String>> holders, LongSupplier millis) {
+        this.holders = holders;
+        this.millis = millis;
+        this.startMillis = millis.getAsLong();
+    }
+
+    /** Why not; empty for good once it has. */
+    Optional<String> pending() {
+        List<String> names = over ? List.of() : holders.get();
+        if (names.isEmpty() || millis.getAsLong() - startMillis >= PATIENCE.toMillis()) {
+            over = true;
+            return Optional.empty();
+        }
+        return Optional.of(
+                "it has yet to receive its hints from "
+                        + String.join(", ", names)
+                        + ". Next: anneal hints");
+    }
+}

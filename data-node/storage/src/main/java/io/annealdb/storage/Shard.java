@@ -158,7 +158,8 @@ public interface Shard {
     void flush() throws IOException;
 
     /**
-     * Flushes and merges all files into one, without what deletes hide. In the same switch of the
+     * Flushes and merges all files into one, without what deletes hide; a large one stays beside a
+     * few late points, and the heap may have room for groups alone. In the same switch of the
      * manifest settled deletes go, unless the cache has meanwhile taken a row that one of them
      * hides (rules.md D3). Runs by itself when settled deletes are worth the rewriting.
      */

@@ -9,14 +9,14 @@ import java.util.Map;
 
 /**
  * Spaces out the purges of an idle shard that give little room back. A delete that a job repeats
- * each minute would have a large shard rewritten each time that it settles; one that clears a disk
- * must not wait. So the pause doubles with each such purge, and ends with one that frees more. For
- * any thread.
+ * each minute would have a large shard rewritten each time that it settles; a few that clear a disk
+ * must not wait long. So the pause doubles with each such purge, and ends with one that frees more.
+ * For any thread.
  */
 final class PurgePauses {
     static final Duration FIRST = Duration.ofMinutes(10);
 
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration LONGEST = Duration.ofHours(6);
 
     /** What the purges of one shard write in the long run. */
     private static final long BYTES_PER_SECOND = 64 << 10;

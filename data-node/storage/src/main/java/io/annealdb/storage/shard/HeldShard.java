@@ -574,8 +574,7 @@ public final class HeldShard implements Shard {
         @Override
         public CellSet openCells(long hlc) {
             boolean none =
-                    atRest().filter(resting -> !resting.deletes())
-                            .filter(
+                    atRest().filter(
                                     resting ->
                                             Long.compareUnsigned(resting.highest().hlc(), hlc) <= 0)
                             .isPresent();

@@ -12,6 +12,7 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param root empty if it was not asked for since the shard was last changed
  * @param deletes whether it has any
+ * @param highest of its rows and deletes
  * @param files how many block files it has
  * @param series their numbers; empty if they were not asked for since the shard was opened
  * @param merged whether even a cold shard would have no files merged, and no deletes purged

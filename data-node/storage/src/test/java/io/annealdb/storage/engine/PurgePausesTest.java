@@ -29,8 +29,8 @@ class PurgePausesTest {
     }
 
     @Test
-    void aLargeShardThatGivesLittleBackIsRewrittenAboutDaily() {
-        assertThat(purgesOfAWeek(new Rewritten(5 * GIB, 5 * GIB - 1_000))).isBetween(7, 15);
+    void aLargeShardThatGivesLittleBackIsRewrittenEverySixHours() {
+        assertThat(purgesOfAWeek(new Rewritten(5 * GIB, 5 * GIB - 1_000))).isBetween(28, 34);
     }
 
     @Test

@@ -210,6 +210,7 @@ class MergeGroupsTest {
         assertThat(TestEngine.opened(fixture.shard).upkeep().mergeCold()).isFalse();
 
         storeText(fixture, 300, 4, 10);
+        fixture.shard.root(); // as a repair does
         fixture.shard.compactFully();
         assertThat(fixture.blockFiles()).hasSize(1).doesNotContain(large);
     }

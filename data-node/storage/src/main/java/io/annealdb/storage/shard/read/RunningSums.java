@@ -26,6 +26,9 @@ final class RunningSums {
     /** Where more than one of so many series overlap, reading their cells costs less. */
     private static final int SHARED_PART = 16;
 
+    /** One walk reads so many under the digest's lock, where cells would be read without it. */
+    private static final int SHARED_BLOCKS_MAX = 1_024;
+
     private final DigestGrid grid = new DigestGrid();
     private final GridSum sum;
     private final DirtyCells dirty;
@@ -33,6 +36,7 @@ final class RunningSums {
     private final int seriesMax;
     private SharedSums shared; // of one walk over a cache; null until a series needs it
     private long sharedLeft; // how many more series that walk corrects one by one
+    private long sharedBlocksLeft; // and how many of their blocks it reads
     private int deletesSeen;
 
     /**
@@ -72,6 +76,7 @@ final class RunningSums {
             sharedLeft =
                     Math.max(sharedLeft, large ? Long.MAX_VALUE : file.seriesCount() / SHARED_PART);
         }
+        sharedBlocksLeft = sharedLeft == Long.MAX_VALUE ? Long.MAX_VALUE : SHARED_BLOCKS_MAX;
     }
 
     private SharedSums shared(Snapshot snapshot) {
@@ -188,8 +193,10 @@ final class RunningSums {
     private void overlapping(
             Snapshot snapshot, CachedSeries series, CacheRuns rows, boolean added) {
         if (sharedLeft > 0
+                && sharedBlocksLeft > 0
                 && snapshot.deletesFor(series.key(), rows.minTime(), rows.maxTime()).isEmpty()) {
             sharedLeft--;
+            sharedBlocksLeft -= blocksAmong(snapshot, series, rows);
             shared(snapshot).merge(series, rows, added);
         } else {
             dirty.mark(rows, GridGeometry.bucket(sum.hash().series(series.key())));
@@ -238,6 +245,11 @@ final class RunningSums {
 
     /** Whether files have blocks of a series among the times of some of its rows. */
     static boolean meetsBlocks(Snapshot snapshot, CachedSeries series, CacheRuns rows) {
+        return blocksAmong(snapshot, series, rows) > 0;
+    }
+
+    private static int blocksAmong(Snapshot snapshot, CachedSeries series, CacheRuns rows) {
+        int count = 0;
         for (ShardFile file : snapshot.files()) {
             BlockFile blocks = file.file();
             boolean apart = blocks.summary().maxTime() < rows.minTime();
@@ -246,11 +258,11 @@ final class RunningSums {
             for (int block = first; block < end; block++) {
                 if (blocks.minTime(block) <= rows.maxTime()
                         && rows.minTime() <= blocks.maxTime(block)) {
-                    return true;
+                    count++;
                 }
             }
         }
-        return false;
+        return count;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Which files of a shard a full compaction merges with each other: all, or those of neighbouring
@@ -21,8 +22,8 @@ final class MergeGroups {
     /** A large file is rewritten once the others have one such part of its bytes, */
     private static final int BYTES_PART = 64;
 
-    /** or of its keys: a series that overlaps in two files is slower to read and to sum. */
-    private static final int KEYS_PART = 16;
+    /** or of its series: one that overlaps in two files is slower to read and to sum. */
+    private static final int SERIES_PART = 16;
 
     private MergeGroups() {}
 
@@ -49,7 +50,7 @@ final class MergeGroups {
                 !others.isEmpty()
                         && bytes(largest) >= LARGE_BYTES
                         && Each.sum(others, MergeGroups::bytes) < bytes(largest) / BYTES_PART
-                        && Each.sum(others, MergeGroups::keyBytes) < keyBytes(largest) / KEYS_PART;
+                        && haveFewSeries(blocks(others), largest.file());
         return spared ? List.of(List.of(largest), others) : List.of(group);
     }
 
@@ -57,8 +58,13 @@ final class MergeGroups {
         return file.file().bytes();
     }
 
-    private static long keyBytes(ShardFile file) {
-        return MergeHeap.keyBytes(List.of(file.file()));
+    /** Files that nobody has read are not loaded for that: their overlaps have cost nothing. */
+    private static boolean haveFewSeries(List<BlockFile> others, BlockFile large) {
+        if (!large.isLoaded()) {
+            return true;
+        }
+        RoaringBitmap series = RoaringBitmap.or(others.stream().map(BlockFile::ids).iterator());
+        return series.getCardinality() <= Math.max(1, large.seriesCount() / SERIES_PART);
     }
 
     /**

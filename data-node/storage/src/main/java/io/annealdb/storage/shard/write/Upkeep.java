@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * Has a shard's files merged in the background, one merge at a time: some of them when there are
  * many, all of them when that lets enough settled deletes go. A delete is worth the rewriting of
  * {@link #REWRITE_BYTES_PER_DELETE}; in a shard that is not written to, any is worth it, and a cold
- * one becomes one file in any case, or as few as the heap lets it. Files of an import are made one
- * as soon as it pauses.
+ * one becomes one file in any case, or as few as {@link MergeGroups} says. Files of an import are
+ * made one as soon as it pauses.
  */
 public final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);

@@ -27,7 +27,12 @@ import java.util.concurrent.CompletableFuture;
  */
 final class HintCalls {
     /** Hints that have one answer. */
-    record Call(List<Hint> hints, CompletableFuture<ReplicaReply> reply) {}
+    record Call(List<Hint> hints, CompletableFuture<ReplicaReply> reply) {
+        /** 0 for a delete for shards to come. */
+        long shard() {
+            return hints.get(0).shard();
+        }
+    }
 
     /** Takes what is no hint. */
     interface Unreadable {

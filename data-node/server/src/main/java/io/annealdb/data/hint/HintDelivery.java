@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -42,6 +44,9 @@ import org.slf4j.LoggerFactory;
  */
 final class HintDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(HintDelivery.class);
+
+    /** Of refused hints that one turn writes again, on its way to those after them. */
+    private static final long REQUEUED_BYTES_MAX = 64L << 20;
 
     enum State {
         IDLE,
@@ -107,7 +112,8 @@ final class HintDelivery {
     private final DeliverySlots slots;
     private final Map<ShardId, Long> settled = new HashMap<>(); // as the node says; one step's own
     private final LastingRefusals refusals; // one step's own
-    private long refusedPoints; // of the batch; one step's own
+    private final List<Hint> refused = new ArrayList<>(); // of the batch; one step's own
+    private long requeuedBytes; // of refused hints in this turn; one step's own
     private State state = State.IDLE;
     private Optional<Scheduler.Task> pause = Optional.empty();
     private int failures;
@@ -138,7 +144,7 @@ final class HintDelivery {
         this.scheduler = scheduler;
         this.counters = counters;
         this.slots = slots;
-        this.refusals = new LastingRefusals(name, clock);
+        this.refusals = new LastingRefusals(name, clock, pace.retryMax);
     }
 
     synchronized State state() {
@@ -210,7 +216,6 @@ final class HintDelivery {
                         return;
                     }
                     long now = clock.millis();
-                    refusedPoints = 0;
                     Batch batch = queue.next(pace.batchBytes, now - pace.ageMax.toMillis());
                     if (batch.isEmpty()) {
                         emptied();
@@ -242,6 +247,8 @@ final class HintDelivery {
     private void endTurn() {
         state = State.BLOCKED;
         settled.clear();
+        refused.clear();
+        requeuedBytes = 0;
         slots.release();
     }
 
@@ -299,45 +306,39 @@ final class HintDelivery {
 
     private void ended(Batch batch, List<Call> calls, Duration atRate) throws IOException {
         List<Call> answered = new ArrayList<>();
-        List<Hint> refused = new ArrayList<>();
+        Set<Long> failing = new HashSet<>();
         Optional<Throwable> passing = Optional.empty();
         for (Call call : calls) {
-            long shard = call.hints().get(0).shard();
             Throwable failure = call.reply().handle((reply, thrown) -> thrown).join();
             if (failure == null) {
-                refusals.answered(shard);
                 answered.add(call);
-            } else if (refusals.isLasting(shard, failure)) {
+                continue;
+            }
+            failing.add(call.shard());
+            if (refusals.isLasting(call.shard(), failure)) {
                 refused.addAll(call.hints());
             } else if (passing.isEmpty()) {
                 passing = Optional.of(failure);
             }
         }
+        answered.stream()
+                .map(Call::shard)
+                .filter(shard -> !failing.contains(shard))
+                .forEach(refusals::answered);
         if (passing.isPresent()) {
             callFailed(passing.get());
-            return;
-        }
-        boolean waitOn = takeOutOfTheWay(refused);
-        if (waitOn && answered.isEmpty()) {
-            queue.confirm(batch);
-            failed("it cannot store what waits"); // a pause, or the queue would go round and round
         } else {
             answered(batch, answered, atRate);
         }
     }
 
-    /**
-     * Makes debts of hints that the node keeps refusing; the rest goes to the end of the queue.
-     *
-     * @return whether there was a rest
-     */
-    private boolean takeOutOfTheWay(List<Hint> refused) throws IOException {
+    /** Makes debts of hints that the node keeps refusing; the rest goes to the end of the queue. */
+    private void takeRefusedOutOfTheWay() throws IOException {
         Map<Boolean, List<Hint>> asDebt =
                 refused.stream().collect(Collectors.partitioningBy(unsent::canBecomeDebt));
         unsent.owed(node, asDebt.get(true), Debt.Why.NOT_HINTED);
-        queue.appendAgain(asDebt.get(false));
-        refusedPoints += Each.sum(refused, Hint::points);
-        return !asDebt.get(false).isEmpty();
+        requeuedBytes += queue.appendAgain(asDebt.get(false));
+        refused.clear();
     }
 
     /** One that is no hint is sent as it is, and noted there. */
@@ -365,7 +366,7 @@ final class HintDelivery {
                     failed("it refuses what is stamped above " + by.clock());
                     return;
                 }
-                settled.put(new ShardId(call.hints().get(0).shard()), by.clock());
+                settled.put(new ShardId(call.shard()), by.clock());
                 left.addAll(call.hints());
             } else if (reply instanceof ReplicaReply.NotOwner) {
                 Iterator<OptionalLong> epochs = unsent.sendOn(node, call.hints()).iterator();
@@ -389,7 +390,7 @@ final class HintDelivery {
             return;
         }
         counters.discarded.mark(discarded);
-        counters.sent.mark(batch.points() - refusedPoints);
+        counters.sent.mark(batch.points() - Each.sum(refused, Hint::points));
         done(batch, atRate);
     }
 
@@ -414,7 +415,12 @@ final class HintDelivery {
     }
 
     private void done(Batch batch, Duration wait) throws IOException {
+        takeRefusedOutOfTheWay();
         queue.confirm(batch);
+        if (requeuedBytes > 0 && requeuedBytes >= Math.min(queue.bytes(), REQUEUED_BYTES_MAX)) {
+            failed("it cannot store what waits"); // a pause, or the queue would go round and round
+            return;
+        }
         synchronized (this) {
             failures = 0;
         }

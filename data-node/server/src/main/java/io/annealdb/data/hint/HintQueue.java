@@ -187,18 +187,24 @@ final class HintQueue implements Closeable {
         return appended.count;
     }
 
-    /** Puts hints of the last batch at the end of the queue, whatever its bound, with one fsync. */
-    void appendAgain(List<Hint> hints) throws IOException {
+    /**
+     * Puts hints of the last batch at the end of the queue, whatever its bound, with one fsync.
+     *
+     * @return the bytes of their records
+     */
+    long appendAgain(List<Hint> hints) throws IOException {
         Appended appended = new Appended();
         for (Hint hint : hints) {
             appended.again(hint);
         }
         appended.fsync();
+        return appended.recordBytes;
     }
 
     /** Hints that share an fsync. */
     private final class Appended {
         private int count;
+        private long recordBytes;
         private Written last;
 
         /** Of one that the queue has taken before: its bound does not matter. */
@@ -220,6 +226,7 @@ final class HintQueue implements Closeable {
                 last = write(record, hint);
             }
             count++;
+            recordBytes += record.length;
             if (before != null && before.file() != last.file()) {
                 before.force(); // throws if that segment has ended with a failed fsync
             }

@@ -22,6 +22,7 @@ final class LastingRefusals {
 
     private static final class Streak {
         private final long sinceMillis;
+        private long lastMillis;
         private boolean logged;
 
         Streak(long sinceMillis) {
@@ -31,9 +32,14 @@ final class LastingRefusals {
 
     private final Supplier<String> node;
     private final InstantSource clock;
+    private final long gapMillisMax; // between two refusals of one streak
     private final Map<Long, Streak> byShard = new HashMap<>();
 
-    LastingRefusals(Supplier<String> node, InstantSource clock) {
+    /**
+     * @param retryMax the longest pause between two attempts
+     */
+    LastingRefusals(Supplier<String> node, InstantSource clock, Duration retryMax) {
+        this.gapMillisMax = PATIENCE.plus(retryMax).toMillis();
         this.node = node;
         this.clock = clock;
     }
@@ -50,7 +56,12 @@ final class LastingRefusals {
             return false;
         }
         long now = clock.millis();
-        Streak streak = byShard.computeIfAbsent(shard, first -> new Streak(now));
+        Streak streak = byShard.get(shard);
+        if (streak == null || now - streak.lastMillis > gapMillisMax) {
+            streak = new Streak(now);
+            byShard.put(shard, streak);
+        }
+        streak.lastMillis = now;
         if (now - streak.sinceMillis < PATIENCE.toMillis()) {
             return false;
         }

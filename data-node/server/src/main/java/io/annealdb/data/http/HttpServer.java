@@ -328,6 +328,8 @@ public final class HttpServer implements AutoCloseable {
 
     /** Before connections get their short timeout, which would cut off a client that pauses. */
     private void finishRequests() throws ExecutionException {
+        connector.setShutdownIdleTimeout(STOP_MS);
+        connector.shutdown(); // connections end with their next reply
         connector.close();
         try {
             server.getDescendant(GracefulHandler.class)

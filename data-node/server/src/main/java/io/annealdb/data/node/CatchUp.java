@@ -18,7 +18,6 @@ final class CatchUp {
     private final Supplier<List<String>> holders;
     private final LongSupplier millis;
     private final long startMillis;
-    private volatile boolean over;
 
     /**
      * @param holders names of the live peers that have not said that they hold no hints for it
@@ -30,11 +29,10 @@ final class CatchUp {
         this.startMillis = millis.getAsLong();
     }
 
-    /** Why not; empty for good once it has. */
+    /** Why not. A peer that is away is not awaited, but counts again when it is back. */
     Optional<String> pending() {
-        List<String> names = over ? List.of() : holders.get();
+        List<String> names = holders.get();
         if (names.isEmpty() || millis.getAsLong() - startMillis >= PATIENCE.toMillis()) {
-            over = true;
             return Optional.empty();
         }
         return Optional.of(

@@ -4,6 +4,7 @@ import io.annealdb.image.SubscriptionInfo;
 import io.annealdb.points.Rows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -14,6 +15,8 @@ import java.util.function.Consumer;
 final class Forwarding {
     private final List<WatchedDestination> destinations = new ArrayList<>();
     private final List<SendQueue> queues = new ArrayList<>();
+    private final ForwardingCounters counters;
+    private final ForwardingRoom room;
     private final AtomicInteger turn = new AtomicInteger();
 
     /**
@@ -26,6 +29,8 @@ final class Forwarding {
             SubscriberSettings settings,
             ForwardingCounters counters,
             ForwardingRoom room) {
+        this.counters = counters;
+        this.room = room;
         List<Consumer<List<byte[]>>> toEach = new ArrayList<>();
         for (int i = 0; i < destinations.size(); i++) {
             WatchedDestination watched =
@@ -37,15 +42,21 @@ final class Forwarding {
         List<Consumer<List<byte[]>>> receivers =
                 subscription.all() ? toEach : List.of(this::sendToAny);
         for (Consumer<List<byte[]>> receiver : receivers) {
-            queues.add(new SendQueue(threadName, receiver, settings, counters, room.newShare()));
+            queues.add(new SendQueue(threadName, receiver, settings, counters, room));
         }
     }
 
     /** Takes a write, or drops it; never waits, never fails. */
     void offer(Rows rows) {
-        for (SendQueue queue : queues) {
-            queue.offer(rows);
+        Optional<ForwardingRoom.Lease> lease = room.tryTake(rows.heapBytes());
+        if (lease.isEmpty()) {
+            counters.dropped().mark();
+            return;
         }
+        for (SendQueue queue : queues) {
+            queue.offer(rows, lease.get());
+        }
+        lease.get().release();
     }
 
     /**

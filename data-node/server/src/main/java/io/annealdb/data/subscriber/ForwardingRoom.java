@@ -1,5 +1,7 @@
 package io.annealdb.data.subscriber;
 
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -22,36 +24,46 @@ final class ForwardingRoom {
         return new ForwardingRoom(Math.min(BYTES_MAX, heapBytes / HEAP_SHARE));
     }
 
-    Share newShare() {
-        return new Share();
+    /** Room for one write, however many queues hold it; empty if there is not so much left. */
+    Optional<Lease> tryTake(long bytes) {
+        if (taken.addAndGet(bytes) > bytesMax) {
+            taken.addAndGet(-bytes);
+            return Optional.empty();
+        }
+        return Optional.of(new Lease(bytes));
     }
 
-    /**
-     * What one queue holds. It grows only while it is smaller than what would stay free, so queues
-     * that are stuck leave room for the others.
-     */
-    final class Share {
-        private final AtomicLong own = new AtomicLong();
+    /** For what a write that was admitted needs besides: later ones find less room. */
+    Lease take(long bytes) {
+        taken.addAndGet(bytes);
+        return new Lease(bytes);
+    }
 
-        /**
-         * @return false if there is no room; then nothing is taken
-         */
-        boolean tryTake(long bytes) {
-            if (own.getAndAdd(bytes) > bytesMax - taken.addAndGet(bytes)) {
-                giveBack(bytes);
-                return false;
+    long free() {
+        return bytesMax - taken.get();
+    }
+
+    /** Given back when the last of its holders has released it; whoever took it is the first. */
+    final class Lease {
+        private final long bytes;
+        private final AtomicInteger holders = new AtomicInteger(1);
+
+        private Lease(long bytes) {
+            this.bytes = bytes;
+        }
+
+        long bytes() {
+            return bytes;
+        }
+
+        void retain() {
+            holders.incrementAndGet();
+        }
+
+        void release() {
+            if (holders.decrementAndGet() == 0) {
+                taken.addAndGet(-bytes);
             }
-            return true;
-        }
-
-        /** For what a write that was admitted needs besides: later ones find less room. */
-        void take(long bytes) {
-            own.addAndGet(bytes);
-            taken.addAndGet(bytes);
-        }
-
-        void giveBack(long bytes) {
-            take(-bytes);
         }
     }
 }

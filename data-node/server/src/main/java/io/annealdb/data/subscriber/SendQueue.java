@@ -9,6 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -23,8 +24,9 @@ final class SendQueue {
 
     private final Consumer<List<byte[]>> receiver;
     private final ForwardingCounters counters;
-    private final ForwardingRoom.Share room;
+    private final ForwardingRoom room;
     private final ThreadPoolExecutor senders;
+    private final AtomicLong heldBytes = new AtomicLong();
 
     /**
      * @param receiver takes lines without line ends; it may block
@@ -34,7 +36,7 @@ final class SendQueue {
             Consumer<List<byte[]>> receiver,
             SubscriberSettings settings,
             ForwardingCounters counters,
-            ForwardingRoom.Share room) {
+            ForwardingRoom room) {
         this.receiver = receiver;
         this.counters = counters;
         this.room = room;
@@ -53,29 +55,33 @@ final class SendQueue {
         senders.allowCoreThreadTimeOut(true);
     }
 
-    /** Takes a write, or drops it; never waits, never fails. */
-    void offer(Rows rows) {
-        long bytes = rows.heapBytes();
-        if (!room.tryTake(bytes)) {
+    /**
+     * Takes a write, or drops it; never waits, never fails. The queue grows only while it is
+     * smaller than what is free, so queues that are stuck leave room for the others.
+     */
+    void offer(Rows rows, ForwardingRoom.Lease lease) {
+        if (heldBytes.get() > Math.max(0, room.free())) {
             counters.dropped().mark();
             return;
         }
+        Sending sending = new Sending(rows, lease);
         try {
-            senders.execute(new Sending(rows, bytes));
+            senders.execute(sending);
         } catch (RejectedExecutionException | OutOfMemoryError full) { // or no thread for it
-            room.giveBack(bytes);
-            counters.dropped().mark();
+            sending.drop();
         }
     }
 
-    /** A write that has taken room. */
+    /** A write that holds room. */
     private final class Sending implements Runnable {
         private final Rows rows;
-        private final long bytes;
+        private final ForwardingRoom.Lease lease;
 
-        Sending(Rows rows, long bytes) {
+        Sending(Rows rows, ForwardingRoom.Lease lease) {
             this.rows = rows;
-            this.bytes = bytes;
+            this.lease = lease;
+            lease.retain();
+            heldBytes.addAndGet(lease.bytes());
         }
 
         @Override
@@ -83,9 +89,19 @@ final class SendQueue {
             try {
                 sendInPieces(rows);
             } finally {
-                room.giveBack(bytes);
+                release(lease);
             }
         }
+
+        void drop() {
+            release(lease);
+            counters.dropped().mark();
+        }
+    }
+
+    private void release(ForwardingRoom.Lease lease) {
+        heldBytes.addAndGet(-lease.bytes());
+        lease.release();
     }
 
     private void sendInPieces(Rows rows) {
@@ -113,11 +129,12 @@ final class SendQueue {
     }
 
     private void send(List<byte[]> lines, long bytes) {
-        room.take(bytes);
+        ForwardingRoom.Lease lease = room.take(bytes);
+        heldBytes.addAndGet(bytes);
         try {
             receiver.accept(lines);
         } finally {
-            room.giveBack(bytes);
+            release(lease);
         }
     }
 
@@ -129,9 +146,6 @@ final class SendQueue {
 
     /** Drops what waits. */
     void close() {
-        for (Runnable waiting : senders.shutdownNow()) {
-            room.giveBack(((Sending) waiting).bytes);
-            counters.dropped().mark();
-        }
+        senders.shutdownNow().forEach(waiting -> ((Sending) waiting).drop());
     }
 }

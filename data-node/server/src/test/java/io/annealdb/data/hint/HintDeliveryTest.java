@@ -309,4 +309,31 @@ class HintDeliveryTest {
                 .extracting(call -> call.delete().shardsBelow())
                 .containsExactly(5L);
     }
+
+    @Test
+    void manyBatchesOfOnlyCopiesThatAreRefusedDelayALaterHintByOnePause() throws Exception {
+        for (int hint = 0; hint < 20; hint++) {
+            missedPoint(1, true, new FieldValue.StringValue("x".repeat(1 << 20)));
+        }
+        refusingShardOne("cannot write shard 1: it cannot be opened");
+        time.pass(Duration.ofMinutes(7));
+
+        missedPoint(2, true, new FieldValue.IntegerValue(0));
+        time.pass(Duration.ofMinutes(2));
+
+        assertThat(metrics.meter("hh.3.sent").getCount()).isEqualTo(1);
+        assertThat(queue.points()).isEqualTo(20);
+    }
+
+    @Test
+    void aRefusalLongAfterTheLastIsWaitedOutAgain() throws Exception {
+        refusingShardOne("cannot write shard 1: it cannot be opened");
+        missedPoint(1, false, new FieldValue.IntegerValue(0));
+        time.pass(Duration.ofDays(1));
+
+        missedPoint(1, false, new FieldValue.IntegerValue(1));
+        time.pass(Duration.ofMinutes(4));
+
+        assertThat(owed).hasSize(1);
+    }
 }

@@ -11,12 +11,12 @@ class CatchUpTest {
     private final CatchUp catchUp = new CatchUp(() -> holders, () -> millis);
 
     @Test
-    void itIsOverForGoodOnceNoPeerHoldsHints() {
+    void itIsPendingWhileALivePeerHoldsHints() {
         assertThat(catchUp.pending().orElseThrow()).contains("data-2");
         holders = List.of();
         assertThat(catchUp.pending()).isEmpty();
-        holders = List.of("data-3");
-        assertThat(catchUp.pending()).isEmpty();
+        holders = List.of("data-2");
+        assertThat(catchUp.pending()).as("it was only away").isPresent();
     }
 
     @Test

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class ForwardingTest {
     private final ForwardingCounters counters = ForwardingCounters.in(new MetricRegistry());
     private final List<String> arrived = new CopyOnWriteArrayList<>();
-    private final ForwardingRoom room = new ForwardingRoom(1 << 30);
+    private ForwardingRoom room = new ForwardingRoom(1 << 30);
+    private int bufferedMax = 2;
     private Forwarding forwarding;
 
     private Forwarding to(boolean all, Destination... destinations) {
@@ -38,7 +39,8 @@ class ForwardingTest {
                 new Forwarding(
                         new SubscriptionInfo("db", "autogen", "s", all, List.of()),
                         List.of(destinations),
-                        new SubscriberSettings(true, Duration.ofSeconds(1), false, "", threads, 2),
+                        new SubscriberSettings(
+                                true, Duration.ofSeconds(1), false, "", threads, bufferedMax),
                         counters,
                         room);
         return forwarding;
@@ -131,7 +133,7 @@ class ForwardingTest {
 
         full.close();
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> room.newShare().tryTake(1 << 30));
+        await().atMost(Duration.ofMinutes(1)).until(() -> room.free() == 1 << 30);
     }
 
     @Test
@@ -173,17 +175,22 @@ class ForwardingTest {
 
     @Test
     void queuesThatAreStuckLeaveRoomForOthers() {
-        to(true);
-        ForwardingRoom small = new ForwardingRoom(1000);
-        for (int stuck = 0; stuck < 3; stuck++) {
-            ForwardingRoom.Share share = small.newShare();
-            for (int write = 0; write < 100; write++) {
-                share.tryTake(10);
-            }
-        }
+        bufferedMax = 1_000;
+        room = new ForwardingRoom(20 * rows(0).heapBytes());
 
-        assertThat(small.newShare().tryTake(100)).isTrue();
-        assertThat(small.newShare().tryTake(100)).isFalse();
+        offerInTurn(to(true, hanging(), hanging(), named("")), 30);
+
+        assertThat(arrived).hasSize(30);
+        assertThat(counters.dropped().getCount()).isGreaterThan(30);
+    }
+
+    @Test
+    void aWriteTakesItsRoomOnceForAllDestinations() {
+        room = new ForwardingRoom(rows(0).heapBytes());
+
+        to(true, hanging(), hanging(), named("")).offer(rows(0));
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> arrived.size() == 1);
     }
 
     @Test

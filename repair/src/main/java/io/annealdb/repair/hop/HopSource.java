@@ -33,6 +33,9 @@ public final class HopSource {
     /** Deletes may be written while two owners exchange them; then points go all the same. */
     private static final int DELETE_ROUNDS_MAX = 3;
 
+    /** So many take minutes as rows, and seconds as files. */
+    private static final long MISSED_VALUES_FOR_FILES = 20_000_000;
+
     /** What is told of settled cells at once: a single R, as most shards have it. */
     private static final int SETTLED_BYTES_MAX = 16;
 
@@ -98,7 +101,15 @@ public final class HopSource {
                 }
                 return false;
             } else if (answer instanceof Answer.ContentDiffers differ) {
-                if (copyShard(snapshot, differ.health(), differ.values())) {
+                boolean farBehind =
+                        !contentOnly
+                                && isFarBehind(
+                                        own.health(),
+                                        differ.health(),
+                                        values(snapshot),
+                                        differ.values());
+                if (copyShard(snapshot, differ.health(), differ.values())
+                        || farBehind && copyFiles()) {
                     return false;
                 }
                 try (RowSender sender = new RowSender(successor, throttle, meter)) {
@@ -132,12 +143,19 @@ public final class HopSource {
                 : new Question.Compare(salt, root, contentOnly, SettledCells.NONE, settled.hash());
     }
 
+    private long values(ReplicaSnapshot snapshot) throws IOException {
+        return snapshot.root(successorsSettled).content().values();
+    }
+
     /** Gives the files to a successor that has lost the shard and little of it since. */
     private boolean copyShard(ReplicaSnapshot snapshot, ReplicaHealth theirs, long theirValues)
             throws IOException {
-        long values = snapshot.root(successorsSettled).content().values();
-        if (!copiesFiles(own.health(), theirs, values, theirValues)
-                || meter.report().shardCopied()) {
+        return copiesFiles(own.health(), theirs, values(snapshot), theirValues) && copyFiles();
+    }
+
+    /** Once in a hop; false if the successor does not take them. */
+    private boolean copyFiles() throws IOException {
+        if (meter.report().shardCopied()) {
             return false;
         }
         meter.enter(HopPhase.STREAMING);
@@ -151,6 +169,18 @@ public final class HopSource {
         return theirs == ReplicaHealth.MISSING
                 && own != ReplicaHealth.DAMAGED
                 && theirValues < ownValues / 2;
+    }
+
+    /**
+     * Whether it does so to a whole copy, which has missed the most of a large shard. The values
+     * must be counted under the same deletes: else it may be the source that has missed one.
+     */
+    static boolean isFarBehind(
+            ReplicaHealth own, ReplicaHealth theirs, long ownValues, long theirValues) {
+        return theirs == ReplicaHealth.WHOLE
+                && own == ReplicaHealth.WHOLE
+                && theirValues < ownValues / 2
+                && ownValues - theirValues >= MISSED_VALUES_FOR_FILES;
     }
 
     private void exchangeDeletes(List<Delete> deletes, Answer.DeleteIds page) throws IOException {
@@ -232,8 +262,8 @@ public final class HopSource {
                 successorsHealth = equal.health();
             } else if (answer instanceof Answer.ContentDiffers differ) {
                 successorsHealth = differ.health();
-                long values = snapshot.root(successorsSettled).content().values();
-                if (!copiesFiles(own.health(), differ.health(), values, differ.values())) {
+                if (!copiesFiles(
+                        own.health(), differ.health(), values(snapshot), differ.values())) {
                     count = new DifferenceCount(listener);
                 }
                 exchange(snapshot, differ, count, true, ownOnly, theirsOnly);

@@ -424,4 +424,14 @@ class HopSourceTest {
         assertThat(behind.allDeletes())
                 .containsExactlyInAnyOrder(deleteAt(50), deleteAt(150), deleteAt(200));
     }
+
+    @Test
+    void aWholeCopyGetsFilesOnlyIfItHasMissedTheMostOfALargeShard() {
+        ReplicaHealth whole = ReplicaHealth.WHOLE;
+
+        assertThat(HopSource.isFarBehind(whole, whole, 100_000_000, 1_000_000)).isTrue();
+        assertThat(HopSource.isFarBehind(whole, whole, 100_000_000, 60_000_000)).isFalse();
+        assertThat(HopSource.isFarBehind(whole, whole, 1_000_000, 0)).isFalse();
+        assertThat(HopSource.isFarBehind(ReplicaHealth.MISSING, whole, 100_000_000, 0)).isFalse();
+    }
 }

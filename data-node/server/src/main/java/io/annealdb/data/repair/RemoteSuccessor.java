@@ -2,6 +2,7 @@ package io.annealdb.data.repair;
 
 import io.annealdb.data.peer.CopySession;
 import io.annealdb.data.peer.Peer;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.points.Delete;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.PushSession;
@@ -48,7 +49,15 @@ final class RemoteSuccessor implements Successor {
         int chunkBytes = throttle.chunkBytesMax(CHUNK_BYTES);
         try (PinnedFiles pinned = own.pinFiles()) {
             List<PinnedFile> files = pinned.files();
-            List<Long> there = peer.filesThere(repairId, shard(), files);
+            List<Long> there;
+            try {
+                there = peer.filesThere(repairId, shard(), files);
+            } catch (IOException | PeerException e) {
+                if (String.valueOf(e.getMessage()).endsWith(RepairCalls.TAKES_NO_FILES)) {
+                    return 0; // it gets rows
+                }
+                throw e;
+            }
             try (CopySession copy = peer.copyShard(repairId, shard())) {
                 for (Delete delete : pinned.deletes()) {
                     copy.delete(delete);

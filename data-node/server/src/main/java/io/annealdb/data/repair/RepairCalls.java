@@ -52,6 +52,9 @@ import org.slf4j.LoggerFactory;
 
 /** What repair asks of this node: as an owner that shows its roots, as source, as successor. */
 public final class RepairCalls implements Closeable {
+    /** How nodes of all releases refuse files. */
+    static final String TAKES_NO_FILES = " is not missing; compare it instead";
+
     private static final Logger LOG = LoggerFactory.getLogger(RepairCalls.class);
 
     /**
@@ -278,12 +281,16 @@ public final class RepairCalls implements Closeable {
         }
     }
 
-    /** The copy here, if it may be filled with files. */
-    private Shard toFill(ShardId id) throws IOException {
+    /**
+     * The copy here, if it may be filled with files. A whole one may only in a job, whose source is
+     * known not to be behind (rules.md R5).
+     */
+    private Shard toFill(String repairId, ShardId id) throws IOException {
         Shard shard = copies.owned(id);
-        if (shard.health() != ShardHealth.MISSING) {
-            throw new RefusedException(
-                    "shard " + id + " on node " + self + " is not missing; compare it instead");
+        boolean inJob = !repairId.equals(Admission.NO_JOB);
+        if (shard.health() != ShardHealth.MISSING
+                && !(inJob && shard.health() == ShardHealth.WHOLE)) {
+            throw new RefusedException("shard " + id + " on node " + self + TAKES_NO_FILES);
         }
         return shard;
     }
@@ -291,7 +298,7 @@ public final class RepairCalls implements Closeable {
     /** Of each file of a copy to come, how many bytes are here already. */
     public List<Long> filesHere(String repairId, ShardId id, List<PinnedFile> files)
             throws IOException {
-        Shard shard = toFill(id);
+        Shard shard = toFill(repairId, id);
         admission.check(shard, repairId);
         try (FileIntake intake = shard.receiveFiles()) {
             return intake.here(files);
@@ -300,7 +307,7 @@ public final class RepairCalls implements Closeable {
 
     public CopySession copyShard(String repairId, ShardId id) {
         try {
-            Shard shard = toFill(id);
+            Shard shard = toFill(repairId, id);
             return new ShardIntake(
                     shard, replica(shard), () -> admission.check(shard, repairId), guarded(0));
         } catch (IOException e) {

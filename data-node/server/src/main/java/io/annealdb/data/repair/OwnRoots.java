@@ -59,7 +59,7 @@ final class OwnRoots {
         } catch (IOException e) {
             return new OwnerRoot(self, ReplicaHealth.DAMAGED, untold(), 0, 0, e.getMessage());
         }
-        return shard.map(copy -> of(copy, question, asked))
+        return shard.map(copy -> of(copy, question, asked, false))
                 .orElseGet(
                         () ->
                                 new OwnerRoot(
@@ -83,10 +83,13 @@ final class OwnRoots {
     /** What this node says of a copy that it holds, to whoever asks. */
     OwnerRoot of(Shard shard) {
         ShardId id = shard.spec().id();
-        return of(shard, RootsQuestion.plain(List.of(id)), new Asked(id, 0, CellSet.NONE));
+        return of(shard, RootsQuestion.plain(List.of(id)), new Asked(id, 0, CellSet.NONE), true);
     }
 
-    private OwnerRoot of(Shard shard, RootsQuestion question, Asked asked) {
+    /**
+     * @param forOperator whether to say if it has changed since its certificate, which may open it
+     */
+    private OwnerRoot of(Shard shard, RootsQuestion question, Asked asked, boolean forOperator) {
         int losses = shard.losses(); // before the root: what is lost meanwhile is another one
         ShardRoot root = untold();
         Settling settling = Settling.NONE;
@@ -101,7 +104,12 @@ final class OwnRoots {
                             ? shard.root()
                             : shard.rootLeavingOut(asked.leaveOut());
             // After the root: a cell that has just taken something is named, whatever the root has.
-            settling = settling(shard, root, question, asked.leaveOut());
+            settling =
+                    settling(
+                            shard,
+                            question,
+                            asked.leaveOut(),
+                            forOperator && changedSince(shard, root));
             if (question.fenced()) {
                 shard.settling()
                         .rememberAnswer(question.repairId(), question.at(), asked.leaveOut(), root);
@@ -129,7 +137,8 @@ final class OwnRoots {
         return loss == 0 ? 1 : loss;
     }
 
-    private Settling settling(Shard shard, ShardRoot root, RootsQuestion question, CellSet leftOut)
+    private Settling settling(
+            Shard shard, RootsQuestion question, CellSet leftOut, boolean changedSince)
             throws IOException {
         SettledCells settled = shard.settling().settled();
         CellSet open =
@@ -139,7 +148,7 @@ final class OwnRoots {
                 settled.highest(),
                 (int) settled.hash(),
                 question.withSettledCells() ? Optional.of(settled) : Optional.empty(),
-                question.at() == 0 && changedSince(shard, root),
+                changedSince,
                 open.isEmpty() || !leftOut.isEmpty()
                         ? Optional.empty()
                         : shard.rootAt(question.at()));

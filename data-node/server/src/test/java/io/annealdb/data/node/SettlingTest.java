@@ -152,10 +152,10 @@ class SettlingTest {
             assertThat(shard(number).settling().settled())
                     .isEqualTo(SettledCells.NONE.adopt(at, CellSet.NONE));
             assertThat(shard(number).settling().fence()).isEmpty();
-            assertThat(ask(number, 0, "").settling().changedSince()).isFalse();
+            assertThat(hasChangedSince(number)).isFalse();
         }
         write("m v=9 " + T0);
-        assertThat(ask(1, 0, "").settling().changedSince()).isTrue();
+        assertThat(hasChangedSince(1)).isTrue();
     }
 
     @Test
@@ -231,9 +231,7 @@ class SettlingTest {
             assertThat(shard(number).rowCount()).isEqualTo(1);
         }
         assertThat(ask(1, 0, "").root().deletes()).isZero();
-        assertThat(ask(1, 0, "").settling().changedSince())
-                .as("a delete that has settled is no change")
-                .isFalse();
+        assertThat(hasChangedSince(1)).as("a delete that has settled is no change").isFalse();
     }
 
     /** Its disk is put back: it holds two points that the others have deleted and forgotten. */
@@ -364,5 +362,9 @@ class SettlingTest {
                                 0,
                                 Duration.ofSeconds(60)),
                         HopMonitor.SILENT);
+    }
+
+    private boolean hasChangedSince(int number) {
+        return calls(number).status().getShards(0).getChangedSince();
     }
 }

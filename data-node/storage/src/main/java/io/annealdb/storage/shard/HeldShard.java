@@ -21,12 +21,14 @@ import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
+import io.annealdb.storage.shard.read.RestingSums;
 import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.Rewritten;
 import io.annealdb.storage.shard.state.ShardCondition;
 import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,8 @@ public final class HeldShard implements Shard {
     private volatile long blocksRead; // before it rested last
     private volatile long lastWriteMillis; // the same
     private volatile boolean read; // since it was opened
+    private SoftReference<RestingSums> restingSums; // up to 128 KiB; null if there are none
+    private int lossesAtRest;
     private int users;
     private volatile boolean unchecked; // it rests as the start found it
     private boolean openedBefore;
@@ -91,7 +95,14 @@ public final class HeldShard implements Shard {
             throw new IOException(this + " is closed");
         }
         if (open == null) {
-            open = opener.open(spec, new ShardOpening(spec, services, condition, openedBefore));
+            LocalShard opened =
+                    opener.open(spec, new ShardOpening(spec, services, condition, openedBefore));
+            RestingSums sums = restingSums == null ? null : restingSums.get();
+            if (sums != null && lossesAtRest == losses() && health() == ShardHealth.WHOLE) {
+                opened.resumeSums(sums);
+            }
+            restingSums = null;
+            open = opened;
             openedBefore = true;
             unchecked = false;
             open.state.wroteAt(lastWriteMillis);
@@ -219,6 +230,8 @@ public final class HeldShard implements Shard {
         Optional<Rest> closed = open.rest();
         if (closed.isPresent()) {
             rest = closed.get();
+            restingSums = open.restingSums().map(SoftReference::new).orElse(null);
+            lossesAtRest = losses();
             blocksRead += open.blocksRead();
             lastWriteMillis = Math.max(lastWriteMillis, open.lastWriteMillis());
             opener.closed(open);

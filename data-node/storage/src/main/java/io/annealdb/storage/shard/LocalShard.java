@@ -21,6 +21,7 @@ import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.read.LocalPins;
 import io.annealdb.storage.shard.read.LocalView;
+import io.annealdb.storage.shard.read.RestingSums;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.read.ShardRoots;
 import io.annealdb.storage.shard.read.SubcellReader;
@@ -45,6 +46,7 @@ import org.roaringbitmap.RoaringBitmap;
 public final class LocalShard implements Shard {
     final ShardState state;
     private final ShardRoots roots;
+    private final ShardDigest digest;
     private final Rewrites rewrites;
     private final Upkeep upkeep;
     private final LocalSettling settling;
@@ -54,9 +56,11 @@ public final class LocalShard implements Shard {
     /** The last one begun. */
     private final AtomicReference<LocalIntake> intake = new AtomicReference<>();
 
+    private Optional<RestingSums> restingSums = Optional.empty(); // guarded by its HeldShard
+
     LocalShard(ShardState state) {
         this.state = state;
-        ShardDigest digest = new ShardDigest(state);
+        this.digest = new ShardDigest(state);
         this.roots = new ShardRoots(state, digest);
         this.rewrites = new Rewrites(state, digest);
         this.upkeep = new Upkeep(state, rewrites);
@@ -297,6 +301,16 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** As {@link ShardDigest#resume}. */
+    void resumeSums(RestingSums sums) {
+        digest.resume(sums);
+    }
+
+    /** As {@link ShardDigest#toRest}, once {@link #rest} has closed it. */
+    Optional<RestingSums> restingSums() {
+        return restingSums;
+    }
+
     private Rest closeToRest() {
         Rest rest =
                 new Rest(
@@ -310,6 +324,7 @@ public final class LocalShard implements Shard {
                         state.files().files().size(),
                         knownSeries(),
                         upkeep.isDone());
+        restingSums = digest.toRest(rest.root().isPresent());
         try {
             state.close();
         } catch (IOException e) {

@@ -22,10 +22,12 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -226,5 +228,42 @@ class DigestTest {
             }
         }
         return rows.build();
+    }
+
+    @Test
+    void earlierDeletesAreNotReadAgainAfterEachRest() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        HeldShard shard = (HeldShard) fixture.shard;
+        shard.store(hosts(1_000, 1, LongStream.range(0, 150).toArray()));
+        shard.flush();
+        dropHosts(shard, 2, 0, 200);
+        shard.root();
+
+        for (int host = 200; host < 203; host++) {
+            assertThat(shard.rest()).isTrue();
+            dropHosts(shard, host, host, host + 1);
+            assertThat(shard.rest()).as("also with a delete that is not counted").isTrue();
+            shard.store(hosts(1, 1_000 + host, 200 + host));
+            long before = shard.blocksRead();
+
+            shard.root();
+
+            assertThat(shard.blocksRead() - before).isLessThan(100);
+            shard.flush();
+            fixture.scheduler.forget();
+            shard.root();
+        }
+        ShardRoot kept = shard.root();
+        fixture.restart();
+        assertThat(fixture.shard.root()).as("from the footers").isEqualTo(kept);
+    }
+
+    private static void dropHosts(Shard shard, long hlc, int from, int to) throws IOException {
+        List<SeriesPredicate> hosts =
+                IntStream.range(from, to)
+                        .<SeriesPredicate>mapToObj(
+                                host -> new SeriesPredicate.TagIs("host", "h" + host))
+                        .toList();
+        shard.store(new Delete(new Stamp(hlc, 1, 1), new SeriesPredicate.Any(hosts), 0, 149));
     }
 }

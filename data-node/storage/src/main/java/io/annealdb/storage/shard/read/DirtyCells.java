@@ -48,6 +48,10 @@ final class DirtyCells {
         return taken;
     }
 
+    boolean isEmpty() {
+        return cells.isEmpty();
+    }
+
     void markAll() {
         cells.set(0, COUNT);
     }

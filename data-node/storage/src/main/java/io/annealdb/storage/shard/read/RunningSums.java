@@ -17,6 +17,7 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The sums over what a {@link ShardDigest} has counted of its shard, and the cells in which they
@@ -40,23 +41,38 @@ final class RunningSums {
     private int deletesSeen;
 
     /**
+     * @param kept of the same files, and of the first of its deletes
      * @param seriesMax of a shard whose cells are read where many series overlap; in one with more
      *     all of these are corrected one by one
      */
-    RunningSums(Snapshot snapshot, GridGeometry geometry, SeriesIndex index, int seriesMax) {
+    RunningSums(
+            Snapshot snapshot,
+            Optional<RestingSums> kept,
+            GridGeometry geometry,
+            SeriesIndex index,
+            int seriesMax) {
         this.seriesMax = seriesMax;
         this.sum = new GridSum(geometry);
         this.cached = new CachedSum(sum);
         this.dirty = new DirtyCells(geometry, index, sum.hash());
+        for (Snapshot.Part part : snapshot.caches()) {
+            part.cache().digestedUpTo(-1);
+            part.cache().forEachSeries(CachedSeries::forgetDigest);
+        }
+        if (kept.isPresent()) {
+            grid.add(kept.get().grid());
+            deletesSeen = kept.get().deletes();
+        } else {
+            beginWithFooters(snapshot, geometry);
+        }
+    }
+
+    private void beginWithFooters(Snapshot snapshot, GridGeometry geometry) {
         for (ShardFile file : snapshot.files()) {
             grid.add(file.file().digest());
             if (file.file().summary().geometry() != FileSummary.geometryCheck(geometry)) {
                 dirty.markAll();
             }
-        }
-        for (Snapshot.Part part : snapshot.caches()) {
-            part.cache().digestedUpTo(-1);
-            part.cache().forEachSeries(CachedSeries::forgetDigest);
         }
         dirty.markOverlaps(snapshot, () -> shared(snapshot));
         endCorrections();
@@ -96,6 +112,11 @@ final class RunningSums {
     /** To be read; cells that were dirty are empty once they were taken. */
     DigestGrid grid() {
         return grid;
+    }
+
+    /** Whether the grid is right as it is, with so many deletes. */
+    boolean hasCounted(int deletes) {
+        return deletesSeen == deletes && dirty.isEmpty();
     }
 
     /** Empties the dirty cells: they are to be read, and added. */

@@ -36,6 +36,9 @@ import java.util.function.Function;
  * while one of them reads. What comes meanwhile is added to a cell beside what is read of it.
  */
 public final class ShardDigest {
+    /** Sums that took less reading are not worth their heap while the shard is closed. */
+    private static final long KEPT_VALUES_MIN = 100_000;
+
     private final ShardState shard;
     private final GridGeometry geometry;
     private final SeriesIndex index;
@@ -53,6 +56,14 @@ public final class ShardDigest {
      * Those when {@link #running} began; once the shard has another, the next digest begins anew.
      */
     private int contentChanges;
+
+    /** How many values were read to correct the sums of the footers. */
+    private long valuesRead;
+
+    /** What the first digest may begin with; null if nothing. */
+    private volatile Seed seed;
+
+    private record Seed(RestingSums sums, int contentChanges) {}
 
     public ShardDigest(ShardState shard) {
         this.shard = shard;
@@ -152,6 +163,10 @@ public final class ShardDigest {
                 return;
             }
             running = null;
+            valuesRead =
+                    seed != null && seed.contentChanges() == shard.contentChanges()
+                            ? valuesRead
+                            : 0;
             before = departures;
         }
         int changes = shard.contentChanges();
@@ -170,8 +185,48 @@ public final class ShardDigest {
 
     private RunningSums begunFrom(Snapshot snapshot) {
         snapshot.load();
+        Seed kept = seed;
+        boolean holds =
+                kept != null
+                        && kept.contentChanges() == shard.contentChanges()
+                        && kept.sums().files().equals(RestingSums.namesOf(snapshot.files()));
         return new RunningSums(
-                snapshot, geometry, index, shard.services().options().seriesOnHeapMax());
+                snapshot,
+                holds ? Optional.of(kept.sums()) : Optional.empty(),
+                geometry,
+                index,
+                shard.services().options().seriesOnHeapMax());
+    }
+
+    /**
+     * Has the first digest begin with the sums that {@link #toRest} gave; before anything else is
+     * done with a shard that was just opened, and has lost nothing since.
+     */
+    public synchronized void resume(RestingSums sums) {
+        if (sums.deletes() <= shard.deleteLog().kept().size()) {
+            seed = new Seed(sums, shard.contentChanges());
+            valuesRead = KEPT_VALUES_MIN;
+        }
+    }
+
+    /**
+     * Of a shard that is being closed, with no row in a cache.
+     *
+     * @param current whether a digest was asked for since it changed last
+     * @return empty if they are cheap to make again, or not known
+     */
+    public synchronized Optional<RestingSums> toRest(boolean current) {
+        List<String> files = RestingSums.namesOf(shard.files().files());
+        int deletes = shard.deleteLog().kept().size();
+        if (current && running != null && contentChanges == shard.contentChanges()) {
+            return valuesRead >= KEPT_VALUES_MIN && running.hasCounted(deletes)
+                    ? Optional.of(new RestingSums(running.grid(), files, deletes))
+                    : Optional.empty();
+        }
+        return Optional.ofNullable(seed)
+                .filter(kept -> kept.contentChanges() == shard.contentChanges())
+                .map(Seed::sums)
+                .filter(sums -> sums.files().equals(files));
     }
 
     /** What a digest counts at once, and the cells that it has left to be read. */
@@ -231,6 +286,7 @@ public final class ShardDigest {
             running = null;
         } else if (running == counted) {
             running.add(read);
+            valuesRead += read.total().values();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,11 @@ final class CacheRelief {
 
     private void flushWhileAboveLimits() throws IOException {
         warnIfCrowded(shards.caches());
-        Map<LocalShard, Long> weights = Maps.toMap(shards, shard -> shard.cacheSize().weight());
+        // At the turn of a group the old shard has the largest cache, and none of the backlog.
+        boolean forHeap = bytes() > bytesMax() || shards.caches().freed() > bytesMax() / 2;
+        ToLongFunction<CacheSize> weight = forHeap ? CacheSize::weight : CacheSize::backlog;
+        Map<LocalShard, Long> weights =
+                Maps.toMap(shards, shard -> weight.applyAsLong(shard.cacheSize()));
         List<LocalShard> bySize = new ArrayList<>(weights.keySet());
         bySize.sort(Comparator.comparing(weights::get, Comparator.reverseOrder()));
         FirstFailure failure = new FirstFailure();

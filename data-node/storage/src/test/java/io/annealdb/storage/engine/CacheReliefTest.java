@@ -7,11 +7,13 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -125,5 +127,29 @@ class CacheReliefTest {
 
         assertThat(crowded).isEqualTo(1);
         assertThat(roomy).isGreaterThan(8);
+    }
+
+    @Test
+    void aBacklogIsNotFlushedAfterALargerCacheThatHasNone() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(AMPLE).build());
+        for (int round = 0; round < 2; round++) {
+            fixture.shard.flush();
+            for (String part : List.of("a", "b")) {
+                fixture.shard.store(round(round, 8_000, 1, part.repeat(4_000)));
+            }
+        }
+        fixture.scheduler.runAll();
+        LocalShard old = TestEngine.opened(fixture.shard);
+        LocalShard next = TestEngine.opened(fixture.engine.openOrCreate(TestEngine.spec(99)));
+        for (int round = 0; round < 63; round++) {
+            next.store(round(round, 100, 1_000, "h"));
+        }
+        assertThat(old.cacheSize().weight()).isGreaterThan(next.cacheSize().weight());
+
+        fixture.scheduler.runAll();
+
+        assertThat(next.hasUnflushedRows()).isFalse();
+        assertThat(old.hasUnflushedRows()).isTrue();
+        fixture.engine.close();
     }
 }

@@ -1,7 +1,11 @@
 package io.annealdb.data.image;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.grpc.Context;
+import java.time.Duration;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A question to meta whose answer serves all who asked before it was sent: so many calls at once
@@ -13,24 +17,52 @@ final class SharedQuestion {
         void ask() throws MetaUnavailableException;
     }
 
+    /** Enough for a meta service that is back to answer the question under way. */
+    private static final Duration WAIT_AFTER_FAILURE = Duration.ofSeconds(1);
+
     private final Question question;
     private volatile long begun;
-    private long ended; // guarded by this, as is the failure
-    private MetaUnavailableException failure; // of the last one; null if it was answered
+    private final Lock turn = new ReentrantLock();
+    private long ended; // written in one's turn, as is the failure
+    private volatile Failure failure; // of the last one; null if it was answered
+
+    private record Failure(MetaUnavailableException why, long atNanos) {
+        private static final Duration RECENT = Duration.ofSeconds(15);
+
+        boolean isRecent() {
+            return System.nanoTime() - atNanos < RECENT.toNanos();
+        }
+    }
 
     SharedQuestion(Question question) {
         this.question = question;
     }
 
-    /** Returns once meta has answered a question that was sent after this call. */
+    /**
+     * Returns once meta has answered a question that was sent after this call. While meta fails,
+     * one caller at a time waits long for it: thousands of agents that write to an unknown database
+     * would else take all threads.
+     */
     void ask() throws MetaUnavailableException {
         long before = begun;
-        synchronized (this) {
+        awaitTurn();
+        try {
             if (ended <= before) {
                 send();
             } else if (failure != null) {
-                throw failure;
+                throw failure.why();
             }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private void awaitTurn() throws MetaUnavailableException {
+        Failure last = failure;
+        if (last == null || !last.isRecent()) {
+            turn.lock();
+        } else if (!Uninterruptibles.tryLockUninterruptibly(turn, WAIT_AFTER_FAILURE)) {
+            throw last.why();
         }
     }
 
@@ -47,7 +79,7 @@ final class SharedQuestion {
         } finally {
             Context.ROOT.detach(asking);
         }
-        failure = refused;
+        failure = refused == null ? null : new Failure(refused, System.nanoTime());
         ended = begun;
         if (refused != null) {
             throw refused;

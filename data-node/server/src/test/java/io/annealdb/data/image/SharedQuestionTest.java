@@ -58,7 +58,7 @@ class SharedQuestionTest {
                                 others.stream()
                                         .allMatch(
                                                 thread ->
-                                                        thread.getState() == Thread.State.BLOCKED));
+                                                        thread.getState() == Thread.State.WAITING));
         firstIsAnswered.countDown();
         first.join();
         for (Thread other : others) {
@@ -82,5 +82,21 @@ class SharedQuestionTest {
         away = false;
         question.ask();
         assertThat(sent).hasValue(3);
+    }
+
+    @Test
+    void whileMetaFailsOneCallerWaitsForIt() throws Exception {
+        away = true;
+        sent.set(1);
+        caller().join();
+        sent.set(0); // the next one blocks
+        Thread waiting = caller();
+        await().atMost(Duration.ofMinutes(1)).until(() -> sent.get() == 1);
+
+        caller().join();
+
+        assertThat(failed).hasValue(2);
+        firstIsAnswered.countDown();
+        waiting.join();
     }
 }

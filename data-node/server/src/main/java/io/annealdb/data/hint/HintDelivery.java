@@ -216,7 +216,7 @@ final class HintDelivery {
                         return;
                     }
                     long now = clock.millis();
-                    Batch batch = queue.next(pace.batchBytes, now - pace.ageMax.toMillis());
+                    Batch batch = queue.next(pace.batchBytes, expiredBefore(now));
                     if (batch.isEmpty()) {
                         emptied();
                         return;
@@ -224,6 +224,17 @@ final class HintDelivery {
                     expire(wanted(batch.expired()), now);
                     send(batch, batch.hints());
                 });
+    }
+
+    /**
+     * Old hints are delivered to a node that takes them: it is this node that was away, and debts
+     * would put healthy copies on a level with its own stale ones.
+     */
+    private long expiredBefore(long now) {
+        boolean live = health.live(node);
+        synchronized (this) {
+            return live && failures == 0 ? Long.MIN_VALUE : now - pace.ageMax.toMillis();
+        }
     }
 
     /**
@@ -389,6 +400,11 @@ final class HintDelivery {
             scheduler.execute(() -> guarded(() -> sendLeft(batch, left)));
             return;
         }
+        if (refused.isEmpty() && requeuedBytes == 0) {
+            synchronized (this) {
+                failures = 0;
+            }
+        }
         counters.discarded.mark(discarded);
         counters.sent.mark(batch.points() - Each.sum(refused, Hint::points));
         done(batch, atRate);
@@ -421,14 +437,12 @@ final class HintDelivery {
             failed("it cannot store what waits"); // a pause, or the queue would go round and round
             return;
         }
-        synchronized (this) {
-            failures = 0;
-        }
         scheduler.after(wait, this::step);
     }
 
     private synchronized void emptied() {
         endTurn();
+        failures = 0;
         state = State.IDLE;
         if (queue.bytes() > 0) {
             appended();

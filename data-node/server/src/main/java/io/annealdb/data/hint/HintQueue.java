@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class HintQueue implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HintQueue.class);
 
+    /** Of its bound, what rows leave to deletes: one that leaves no hint has failed. */
+    private static final int DELETES_PART = 16;
+
     /** Notified of hints that were in a queue and cannot be read. */
     interface DamageListener {
         /** For points without a shard, which no other node has. */
@@ -179,7 +182,8 @@ final class HintQueue implements Closeable {
     int append(List<Hint> hints) throws IOException {
         Appended appended = new Appended();
         for (Hint hint : hints) {
-            if (!appended.add(hint, bytesMax)) {
+            long reserve = hint.hasRows() ? bytesMax / DELETES_PART : 0;
+            if (!appended.add(hint, bytesMax - reserve)) {
                 break;
             }
         }

@@ -40,6 +40,7 @@ class HintDeliveryTest {
     private final StepScheduler time = new StepScheduler(Instant.ofEpochSecond(1000));
     private final ScriptedPeers peers = new ScriptedPeers();
     private final MetricRegistry metrics = new MetricRegistry();
+    private final PeerHealth health = new PeerHealth(metrics);
     private final DeliverySlots slots = new DeliverySlots(1, time);
     private final List<Hint> owed = new ArrayList<>();
     private HintQueue queue;
@@ -57,7 +58,7 @@ class HintDeliveryTest {
                         () -> peers.peer(NODE),
                         NODE,
                         () -> "data-3",
-                        new PeerHealth(metrics),
+                        health,
                         unsent(),
                         new Pace(
                                 Duration.ofSeconds(1),
@@ -300,9 +301,13 @@ class HintDeliveryTest {
                 new Hint(Hint.Kind.KEPT_DELETE, then, 5000, false, 0, 0, 5, 1, "", 0, 9, 0, body));
         queue.append(new Hint(Hint.Kind.DELETE, then, 5000, false, 4, 1, 0, 1, "", 0, 9, 0, body));
         delivery.appended();
+        peers.away(3);
+        time.pass(Duration.ofSeconds(10));
+        peers.calls().clear();
         peers.storing(3);
 
-        time.pass(Duration.ofSeconds(2));
+        health.answered(NODE);
+        time.pass(Duration.ofMinutes(1));
 
         assertThat(owed).extracting(Hint::kind).containsExactly(Hint.Kind.DELETE);
         assertThat(peers.calls())
@@ -323,6 +328,7 @@ class HintDeliveryTest {
 
         assertThat(metrics.meter("hh.3.sent").getCount()).isEqualTo(1);
         assertThat(queue.points()).isEqualTo(20);
+        assertThat(peers.calls()).as("a round a minute").hasSizeLessThan(150);
     }
 
     @Test
@@ -335,5 +341,27 @@ class HintDeliveryTest {
         time.pass(Duration.ofMinutes(4));
 
         assertThat(owed).hasSize(1);
+    }
+
+    @Test
+    void hintsThatGrewOldWhileThisNodeWasAwayAreDelivered() throws Exception {
+        byte[] body =
+                RowsCodec.encode(
+                        Rows.builder()
+                                .add(
+                                        UP,
+                                        1,
+                                        new Stamp(5000, 1, 1),
+                                        Map.of("v", new FieldValue.IntegerValue(0)))
+                                .build());
+        long then = time.millis() - Duration.ofDays(30).toMillis();
+        queue.append(new Hint(Hint.Kind.ROWS, then, 5000, false, 7, 1, 0, 1, "", 1, 1, 1, body));
+        delivery.appended();
+        peers.storing(3);
+
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(owed).isEmpty();
+        assertThat(sent()).hasSize(1);
     }
 }

@@ -10,6 +10,7 @@ import io.annealdb.storage.disk.SimulatedDirectory.Crashed;
 import io.annealdb.storage.testing.HookedDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -350,7 +351,7 @@ class HintQueueTest {
 
     @Test
     void manyHintsTakeOneFsyncAsFarAsThereIsRoom() throws Exception {
-        HintQueue queue = open(700, 1 << 20);
+        HintQueue queue = open(750, 1 << 20);
         queue.append(hint(1));
         long before = disk.syncs();
 
@@ -359,6 +360,16 @@ class HintQueueTest {
         assertThat(count).isEqualTo(4);
         assertThat(disk.syncs() - before).isEqualTo(1);
         disk.crash();
-        assertThat(drain(open(700, 1 << 20))).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(drain(open(750, 1 << 20))).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void aQueueThatIsFullOfRowsTakesADelete() throws Exception {
+        HintQueue queue = open(2_000, 1 << 20);
+        assertThat(queue.append(Collections.nCopies(20, hint(1)))).isLessThan(20);
+        Hint delete =
+                new Hint(Hint.Kind.DELETE, 1, 1, false, 7, 0, 0, 1, "", 0, 0, 0, new byte[92]);
+
+        assertThat(queue.append(List.of(delete))).isEqualTo(1);
     }
 }

@@ -33,7 +33,7 @@ public final class HopSource {
     /** Deletes may be written while two owners exchange them; then points go all the same. */
     private static final int DELETE_ROUNDS_MAX = 3;
 
-    /** So many take minutes as rows, and seconds as files. */
+    /** So many may take minutes as rows, and seconds as files. */
     private static final long MISSED_VALUES_FOR_FILES = 20_000_000;
 
     /** What is told of settled cells at once: a single R, as most shards have it. */

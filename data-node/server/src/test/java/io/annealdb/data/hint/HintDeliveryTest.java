@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node is back, and gets what waits for it. */
@@ -238,6 +239,7 @@ class HintDeliveryTest {
     }
 
     @Test
+    @Tag("long")
     void oneRowThatIsTooLargeForAMessageIsSentAsItIs() throws Exception {
         missedPoint(1, false, new FieldValue.StringValue("x".repeat(17 << 20)));
         peers.storing(3);
@@ -316,6 +318,7 @@ class HintDeliveryTest {
     }
 
     @Test
+    @Tag("long")
     void manyBatchesOfOnlyCopiesThatAreRefusedDelayALaterHintByOnePause() throws Exception {
         for (int hint = 0; hint < 20; hint++) {
             missedPoint(1, true, new FieldValue.StringValue("x".repeat(1 << 20)));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -130,6 +131,7 @@ class CacheReliefTest {
     }
 
     @Test
+    @Tag("long")
     void aBacklogIsNotFlushedAfterALargerCacheThatHasNone() throws IOException {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(AMPLE).build());
         for (int round = 0; round < 2; round++) {

@@ -18,6 +18,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -95,6 +96,7 @@ class SeriesPackerTest {
     }
 
     @Test
+    @Tag("long")
     void aFileThatTheDiskHasNoRoomForIsPutOff() throws IOException {
         freeBytesMin = 100_000;
         SeriesIndex index = halfGone(80_000);

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -231,6 +232,7 @@ class DigestTest {
     }
 
     @Test
+    @Tag("long")
     void earlierDeletesAreNotReadAgainAfterEachRest() throws IOException {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
         HeldShard shard = (HeldShard) fixture.shard;

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node exits when its heap is full, so files that need too much of it are not merged. */
@@ -197,6 +198,7 @@ class MergeGroupsTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeFileIsRewrittenForLatePointsOfManySeriesButNotOfFew() throws IOException {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
         storeText(fixture, 1_000, 5, 12_000);

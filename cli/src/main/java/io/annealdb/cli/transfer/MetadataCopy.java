@@ -2,7 +2,6 @@ package io.annealdb.cli.transfer;
 
 import io.annealdb.cli.connect.MetaNodes;
 import io.annealdb.image.ClusterImage;
-import io.annealdb.image.SubscriptionInfo;
 import io.annealdb.image.account.PasswordHash;
 import io.annealdb.image.account.Privilege;
 import io.annealdb.image.account.UserInfo;
@@ -20,13 +19,13 @@ import io.annealdb.proto.influx.InfluxSubscription;
 import io.annealdb.proto.influx.InfluxUser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 
 /**
  * Makes what an InfluxDB has beside its points, unless it is there: databases and policies before
@@ -217,10 +216,14 @@ final class MetadataCopy {
 
     /** Names may differ where the machine is the same. */
     private static InetSocketAddress place(String url) {
-        Matcher parts = SubscriptionInfo.DESTINATION.matcher(url);
-        return parts.matches() && SubscriptionInfo.isUsable(url)
-                ? new InetSocketAddress(parts.group("host"), Integer.parseInt(parts.group("port")))
-                : InetSocketAddress.createUnresolved(url, 0);
+        try {
+            URI uri = URI.create(url);
+            return uri.getHost() == null
+                    ? InetSocketAddress.createUnresolved(url, 0)
+                    : new InetSocketAddress(uri.getHost(), Math.max(0, uri.getPort()));
+        } catch (IllegalArgumentException e) {
+            return InetSocketAddress.createUnresolved(url, 0); // the cluster says what is wrong
+        }
     }
 
     private void tried(String what, String influxQl) {

@@ -1,11 +1,6 @@
 package io.annealdb.image;
 
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +11,6 @@ import java.util.regex.Pattern;
  */
 public record SubscriptionInfo(
         String database, String policy, String name, boolean all, List<String> destinations) {
-    private static final int PORT_MAX = 65_535;
     private static final String REST = "(?:%[0-9A-Fa-f]{2}|[A-Za-z0-9._~:/?#@!$&'()*+,;=-])*";
 
     /**
@@ -36,21 +30,6 @@ public record SubscriptionInfo(
             if (!DESTINATION.matcher(destination).matches()) {
                 throw new IllegalArgumentException("invalid subscription URL: " + destination);
             }
-        }
-    }
-
-    /** Whether requests can be sent to a URL: its form allows a stray {@code %}, and more. */
-    public static boolean isUsable(String url) {
-        Matcher parts = DESTINATION.matcher(url);
-        if (!parts.matches() || Integer.parseInt(parts.group("port")) > PORT_MAX) {
-            return false;
-        }
-        try {
-            URLDecoder.decode(Objects.toString(parts.group("user"), ""), StandardCharsets.UTF_8);
-            URI.create("//" + parts.group("host") + ":1");
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
         }
     }
 

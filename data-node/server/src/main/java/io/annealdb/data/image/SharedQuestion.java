@@ -24,15 +24,7 @@ final class SharedQuestion {
     private volatile long begun;
     private final Lock turn = new ReentrantLock();
     private long ended; // written in one's turn, as is the failure
-    private volatile Failure failure; // of the last one; null if it was answered
-
-    private record Failure(MetaUnavailableException why, long atNanos) {
-        private static final Duration RECENT = Duration.ofSeconds(15);
-
-        boolean isRecent() {
-            return System.nanoTime() - atNanos < RECENT.toNanos();
-        }
-    }
+    private volatile MetaUnavailableException failure; // of the last one; null if it was answered
 
     SharedQuestion(Question question) {
         this.question = question;
@@ -50,7 +42,7 @@ final class SharedQuestion {
             if (ended <= before) {
                 send();
             } else if (failure != null) {
-                throw failure.why();
+                throw failure;
             }
         } finally {
             turn.unlock();
@@ -58,11 +50,11 @@ final class SharedQuestion {
     }
 
     private void awaitTurn() throws MetaUnavailableException {
-        Failure last = failure;
-        if (last == null || !last.isRecent()) {
+        MetaUnavailableException last = failure;
+        if (last == null) {
             turn.lock();
         } else if (!Uninterruptibles.tryLockUninterruptibly(turn, WAIT_AFTER_FAILURE)) {
-            throw last.why();
+            throw last;
         }
     }
 
@@ -79,7 +71,7 @@ final class SharedQuestion {
         } finally {
             Context.ROOT.detach(asking);
         }
-        failure = refused == null ? null : new Failure(refused, System.nanoTime());
+        failure = refused;
         ended = begun;
         if (refused != null) {
             throw refused;

@@ -58,6 +58,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -275,9 +278,9 @@ public final class DataNode implements Closeable {
     private void finishWrites(Duration writeTimeout) {
         Duration patience = Comparators.min(writeTimeout.plusSeconds(1), FINISH_WRITES_MAX);
         try {
-            if (!parts.writes.underWay.awaitOver(patience)) {
-                LOG.warn("The node stops with writes under way: a repair finds what owners miss.");
-            }
+            parts.writes.underWay.whenOver().get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.warn("The node stops with writes under way: a repair finds what owners miss.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,6 @@
 package io.annealdb.data.query;
 
-import io.annealdb.image.SubscriptionInfo;
+import io.annealdb.data.subscriber.SubscriptionUrls;
 import io.annealdb.proto.CreateSubscription;
 import io.annealdb.proto.DropSubscription;
 import io.annealdb.proto.MetaCommand;
@@ -22,7 +22,7 @@ final class SubscriptionStatements {
     void create(ServerStatement.CreateSubscription create) {
         // Not left to meta, whose nodes of all releases must decide alike.
         for (String url : create.destinations()) {
-            if (!SubscriptionInfo.isUsable(url)) {
+            if (!SubscriptionUrls.isUsable(url)) {
                 throw new QueryException("invalid subscription URL: " + url);
             }
         }

@@ -28,7 +28,7 @@ final class Destinations {
      * @param url one of the subscription's; earlier releases accepted some that cannot be used
      */
     Destination of(SubscriptionInfo subscription, String url) {
-        if (!SubscriptionInfo.isUsable(url)) {
+        if (!SubscriptionUrls.isUsable(url)) {
             return lines -> {
                 throw new IOException(
                         "its URL is invalid: drop the subscription and create it anew");

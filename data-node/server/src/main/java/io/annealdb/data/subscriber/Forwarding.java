@@ -5,6 +5,7 @@ import io.annealdb.points.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -83,10 +84,9 @@ final class Forwarding {
     }
 
     /** As {@link SendQueue#finish}. */
-    void finish(long deadline) throws InterruptedException {
-        for (SendQueue queue : queues) {
-            queue.finish(deadline);
-        }
+    CompletableFuture<Void> finish() {
+        return CompletableFuture.allOf(
+                queues.stream().map(SendQueue::finish).toArray(CompletableFuture[]::new));
     }
 
     /** Drops what waits. */

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ final class SendQueue {
     private final ForwardingCounters counters;
     private final ForwardingRoom room;
     private final ThreadPoolExecutor senders;
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private final AtomicLong heldBytes = new AtomicLong();
 
     /**
@@ -51,7 +53,12 @@ final class SendQueue {
                             Thread thread = new Thread(task, threadName);
                             thread.setDaemon(true);
                             return thread;
-                        });
+                        }) {
+                    @Override
+                    protected void terminated() {
+                        finished.complete(null);
+                    }
+                };
         senders.allowCoreThreadTimeOut(true);
     }
 
@@ -138,10 +145,10 @@ final class SendQueue {
         }
     }
 
-    /** Takes no more writes, and sends those that wait until a time of {@link System#nanoTime}. */
-    void finish(long deadline) throws InterruptedException {
+    /** Takes no more writes; completes once those that wait are sent. */
+    CompletableFuture<Void> finish() {
         senders.shutdown();
-        senders.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        return finished;
     }
 
     /** Drops what waits. */

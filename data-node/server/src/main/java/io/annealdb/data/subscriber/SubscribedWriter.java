@@ -17,15 +17,23 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes points, and hands those that were stored to the subscriptions of their policy. Only the
  * node that a client writes through does so: each write is forwarded once.
  */
 public final class SubscribedWriter implements PointsWriter, Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(SubscribedWriter.class);
+
     /** How long a stop waits for copies to be sent. */
     private static final Duration FINISH = Duration.ofSeconds(2);
 
@@ -127,11 +135,14 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
 
     @Override
     public void close() {
-        long deadline = System.nanoTime() + FINISH.toNanos();
         try {
-            for (Forwarding each : forwardings.values()) {
-                each.finish(deadline);
-            }
+            CompletableFuture.allOf(
+                            forwardings.values().stream()
+                                    .map(Forwarding::finish)
+                                    .toArray(CompletableFuture[]::new))
+                    .get(FINISH.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.warn("The node stops with copies that subscribers have not taken: they are lost.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

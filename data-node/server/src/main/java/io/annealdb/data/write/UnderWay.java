@@ -1,9 +1,9 @@
 package io.annealdb.data.write;
 
 import io.annealdb.points.Stamp;
-import java.time.Duration;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * The batches and deletes that this node has stamped as a coordinator and that are not over: they
@@ -16,7 +16,8 @@ public final class UnderWay {
     private final Stamper stamper;
     private final TreeMap<Long, Integer> parts = new TreeMap<>(Long::compareUnsigned);
 
-    private boolean awaited;
+    private CompletableFuture<Void> over; // null unless somebody waits
+    private long awaitedHlc;
 
     public UnderWay(Stamper stamper) {
         this.stamper = stamper;
@@ -50,31 +51,24 @@ public final class UnderWay {
         }
         if (left == 1) {
             parts.remove(hlc);
-            if (awaited) {
-                notifyAll();
-            }
+            notifyIfOver();
         } else {
             parts.put(hlc, left - 1);
         }
     }
 
-    /**
-     * Waits until all that is under way at this moment is over.
-     *
-     * @return false if the time ran out first
-     */
-    public synchronized boolean awaitOver(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        long highest = span().highest();
-        awaited = true;
-        while (!parts.headMap(highest, true).isEmpty()) {
-            long left = deadline - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+    /** Completes, under the lock, once all that is under way at this moment is over. For a stop. */
+    public synchronized Future<Void> whenOver() {
+        over = new CompletableFuture<>();
+        awaitedHlc = span().highest();
+        notifyIfOver();
+        return over;
+    }
+
+    private void notifyIfOver() {
+        if (over != null && parts.headMap(awaitedHlc, true).isEmpty()) {
+            over.complete(null);
         }
-        return true;
     }
 
     /**

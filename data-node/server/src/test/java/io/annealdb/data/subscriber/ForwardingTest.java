@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -217,7 +218,7 @@ class ForwardingTest {
         stopping.offer(rows(1));
         stopping.offer(rows(2));
 
-        stopping.finish(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+        stopping.finish().get(1, TimeUnit.MINUTES);
 
         assertThat(arrived).hasSize(2);
     }

@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +17,6 @@ import org.slf4j.LoggerFactory;
 final class Renewed<T> {
     private static final Logger LOG = LoggerFactory.getLogger(Renewed.class);
 
-    /** After a failed read: {@code chmod} and {@code chown} cure one without changing a file. */
-    static final Duration RETRY = Duration.ofSeconds(2);
-
     interface Reader<T> {
         /**
          * @throws IOException with a line for the operator
@@ -31,21 +26,14 @@ final class Renewed<T> {
 
     private final List<Path> files;
     private final Reader<T> reader;
-    private final LongSupplier nanos;
     private List<Object> seen; // guarded by this
     private boolean failed; // guarded by this
-    private long triedAt; // guarded by this
     private volatile T value;
 
     /**
      * @throws IOException if what is there at first cannot be used
      */
     Renewed(List<Path> files, Reader<T> reader) throws IOException {
-        this(files, reader, System::nanoTime);
-    }
-
-    Renewed(List<Path> files, Reader<T> reader, LongSupplier nanos) throws IOException {
-        this.nanos = nanos;
         this.files = files;
         this.reader = reader;
         this.seen = state();
@@ -55,9 +43,8 @@ final class Renewed<T> {
     synchronized T get() {
         List<Object> state = state();
         boolean changed = !state.equals(seen);
-        if (changed || failed && nanos.getAsLong() - triedAt >= RETRY.toNanos()) {
+        if (changed || failed) { // chmod and chown cure a failure without changing the state
             seen = state;
-            triedAt = nanos.getAsLong();
             try {
                 value = reader.read();
                 failed = false;

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RenewedTest {
     private boolean readable = true;
     private int reads;
-    private long nanos;
 
     private String read(Path file) throws IOException {
         reads++;
@@ -26,17 +25,14 @@ class RenewedTest {
     void aFileThatCouldNotBeReadIsTriedAgainThoughItIsUnchanged(@TempDir Path dir)
             throws IOException {
         Path file = Files.writeString(dir.resolve("own.pem"), "old");
-        Renewed<String> renewed = new Renewed<>(List.of(file), () -> read(file), () -> nanos);
+        Renewed<String> renewed = new Renewed<>(List.of(file), () -> read(file));
         Files.writeString(file, "renewed");
         readable = false;
         assertThat(renewed.get()).isEqualTo("old");
 
         readable = true;
-        assertThat(renewed.get()).as("not for each handshake").isEqualTo("old");
-        nanos += Renewed.RETRY.toNanos();
         assertThat(renewed.get()).isEqualTo("renewed");
 
-        nanos += Renewed.RETRY.toNanos();
         renewed.get();
         assertThat(reads).isEqualTo(3);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class ManyGroupsTest {
                 "SELECT sum(g) FROM (SELECT * FROM pods GROUP BY *) GROUP BY pod",
                 "SELECT cumulative_sum(g), sum(f) FROM (SELECT * FROM pods) GROUP BY pod",
             })
+    @Tag("long")
     void slicesAreThoseOfEnoughMemory(String statement) {
         for (String slice :
                 List.of("", " SLIMIT 20", " SLIMIT 20 SOFFSET 250", " SLIMIT 260 SOFFSET 7")) {

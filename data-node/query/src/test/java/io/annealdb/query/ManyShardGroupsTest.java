@@ -6,6 +6,7 @@ import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.statement.SelectExecutor;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,7 @@ class ManyShardGroupsTest {
                 "SELECT * FROM /.*/",
                 "SELECT count(f) FROM /.*/ GROUP BY * SLIMIT 1 SOFFSET 1"
             })
+    @Tag("long")
     void namesThatFitNoMessageAreAskedForInParts(String statement) {
         String padding = "x".repeat(60_000);
         FakeCluster longNames = new FakeCluster(10, 2, 50).create("db");

@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class RowsOnDiskTest {
                 "SELECT integral(f), max(n) FROM (SELECT * FROM pods) GROUP BY pod",
                 "SELECT * FROM (SELECT difference(f) FROM pods GROUP BY pod) ORDER BY time DESC",
             })
+    @Tag("long")
     void theAnswerIsThatOfEnoughMemory(String statement) {
         String expected = Answer.of(CLUSTER, statement);
         assertThat(expected).contains(" | ");

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,7 @@ class MetadataBytesTest {
 
     @ParameterizedTest
     @CsvSource({"1000, false", "10000, false", "1000, true", "10000, true"})
+    @Tag("long")
     void scatteredStalePointsCostNotMuchMore(int steps, boolean irregular) throws IOException {
         Collector collector = new Collector(SERIES, steps, irregular);
         HopReport report = hop(collector.stale(PointSet.scattered(1000, SERIES, steps)));
@@ -213,6 +215,7 @@ class MetadataBytesTest {
     /** One series every few milliseconds: a window of it has more than memory should hold. */
     @ParameterizedTest
     @CsvSource({"false, 5000", "true, 9000"})
+    @Tag("long")
     void aLeafThatIsTooLargeIsCutByTime(boolean irregular, int bytesMax) throws IOException {
         int steps = 64 * 150_000;
         Pair pair = new Collector(1, steps, irregular).lacking(PointSet.scattered(3, 1, steps));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class SpreadDataTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("long")
     void aClusterAnswersLikeOneNodeWithAllData(int replication) throws Exception {
         List<String> differences = new ArrayList<>();
         try (RealCluster alone = new RealCluster(Files.createDirectory(dir.resolve("one")), 1);

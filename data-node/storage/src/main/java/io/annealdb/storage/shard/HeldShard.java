@@ -7,7 +7,6 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
-import io.annealdb.storage.Fence;
 import io.annealdb.storage.FileIntake;
 import io.annealdb.storage.FileScrub;
 import io.annealdb.storage.Forgetting;
@@ -48,11 +47,11 @@ public final class HeldShard implements Shard {
         void closed(LocalShard shard);
     }
 
-    private interface Use<T> {
+    interface Use<T> {
         T of(LocalShard shard) throws IOException;
     }
 
-    private interface Work {
+    interface Work {
         void on(LocalShard shard) throws IOException;
     }
 
@@ -118,7 +117,7 @@ public final class HeldShard implements Shard {
         users--;
     }
 
-    private <T> T use(Use<T> use) throws IOException {
+    <T> T use(Use<T> use) throws IOException {
         return use(use, true);
     }
 
@@ -149,7 +148,7 @@ public final class HeldShard implements Shard {
         return found;
     }
 
-    private void work(Work work) throws IOException {
+    void work(Work work) throws IOException {
         LocalShard shard = enter(true);
         try {
             work.on(shard);
@@ -159,7 +158,7 @@ public final class HeldShard implements Shard {
     }
 
     /** As {@link #look}, for what tells no exception of the disk. */
-    private <T> T ask(Use<T> use) {
+    <T> T ask(Use<T> use) {
         try {
             return look(use);
         } catch (IOException e) {
@@ -207,7 +206,7 @@ public final class HeldShard implements Shard {
      * What it is while it rests; empty if it is open. Waits for nobody: very many series take
      * seconds to open, and a node that says nothing of itself meanwhile counts as dead.
      */
-    private Optional<Rest> atRest() {
+    Optional<Rest> atRest() {
         return open == null ? Optional.of(rest) : Optional.empty();
     }
 
@@ -406,7 +405,7 @@ public final class HeldShard implements Shard {
 
     @Override
     public Settling settling() {
-        return new HeldSettling();
+        return new HeldSettling(this);
     }
 
     @Override
@@ -553,66 +552,6 @@ public final class HeldShard implements Shard {
             services.owner().checkFolder();
             new RestingFiles(services, spec).restoreLog();
             lookAndRest(shard -> shard);
-        }
-    }
-
-    private final class HeldSettling implements Settling {
-        @Override
-        public void fence(Fence fence) throws IOException {
-            work(shard -> shard.settling().fence(fence));
-        }
-
-        @Override
-        public void liftFence(String repairId) throws IOException {
-            work(shard -> shard.settling().liftFence(repairId));
-        }
-
-        @Override
-        public void liftUncertified(String repairId) throws IOException {
-            work(shard -> shard.settling().liftUncertified(repairId));
-        }
-
-        @Override
-        public Optional<Fence> fence() {
-            return atRest().map(Rest::fence)
-                    .orElseGet(() -> ask(shard -> shard.settling().fence()));
-        }
-
-        @Override
-        public SettledCells settled() {
-            return atRest().map(Rest::settled)
-                    .orElseGet(() -> ask(shard -> shard.settling().settled()));
-        }
-
-        @Override
-        public CellSet openCells(long hlc) {
-            boolean none =
-                    atRest().filter(
-                                    resting ->
-                                            Long.compareUnsigned(resting.highest().hlc(), hlc) <= 0)
-                            .isPresent();
-            return none ? CellSet.NONE : ask(shard -> shard.settling().openCells(hlc));
-        }
-
-        @Override
-        public void rememberAnswer(String repairId, long hlc, CellSet leftOut, ShardRoot root)
-                throws IOException {
-            work(shard -> shard.settling().rememberAnswer(repairId, hlc, leftOut, root));
-        }
-
-        @Override
-        public boolean adopt(long hlc, ShardRoot root, CellSet cells) throws IOException {
-            boolean already =
-                    atRest().filter(
-                                    resting ->
-                                            resting.settled().reach(hlc, CellSet.ALL.minus(cells)))
-                            .isPresent();
-            return already || use(shard -> shard.settling().adopt(hlc, root, cells));
-        }
-
-        @Override
-        public void adopt(SettledCells others) throws IOException {
-            work(shard -> shard.settling().adopt(others));
         }
     }
 }

@@ -424,6 +424,19 @@ public final class BlockFile extends PinnedFile {
                         : SERIES_BYTES * known.seriesCount() + BLOCK_BYTES * known.blockCount());
     }
 
+    /** How many blocks of a series reach into a range of time, both ends included. */
+    public int blocksIn(int id, long from, long to) {
+        int first = firstBlock(id);
+        int end = first < 0 ? first : endBlock(id);
+        int count = 0;
+        for (int block = first; block < end; block++) {
+            if (minTime(block) <= to && from <= maxTime(block)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** How many series have a block here. */
     public int seriesCount() {
         return index().seriesCount();

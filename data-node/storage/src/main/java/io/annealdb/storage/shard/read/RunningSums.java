@@ -273,14 +273,8 @@ final class RunningSums {
         int count = 0;
         for (ShardFile file : snapshot.files()) {
             BlockFile blocks = file.file();
-            boolean apart = blocks.summary().maxTime() < rows.minTime();
-            int first = apart ? -1 : blocks.firstBlock(series.id());
-            int end = first < 0 ? first : blocks.endBlock(series.id());
-            for (int block = first; block < end; block++) {
-                if (blocks.minTime(block) <= rows.maxTime()
-                        && rows.minTime() <= blocks.maxTime(block)) {
-                    count++;
-                }
+            if (blocks.summary().maxTime() >= rows.minTime()) {
+                count += blocks.blocksIn(series.id(), rows.minTime(), rows.maxTime());
             }
         }
         return count;

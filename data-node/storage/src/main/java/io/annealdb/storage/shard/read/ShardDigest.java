@@ -163,10 +163,7 @@ public final class ShardDigest {
                 return;
             }
             running = null;
-            valuesRead =
-                    seed != null && seed.contentChanges() == shard.contentChanges()
-                            ? valuesRead
-                            : 0;
+            valuesRead = seeded().isPresent() ? valuesRead : 0;
             before = departures;
         }
         int changes = shard.contentChanges();
@@ -185,14 +182,10 @@ public final class ShardDigest {
 
     private RunningSums begunFrom(Snapshot snapshot) {
         snapshot.load();
-        Seed kept = seed;
-        boolean holds =
-                kept != null
-                        && kept.contentChanges() == shard.contentChanges()
-                        && kept.sums().files().equals(RestingSums.namesOf(snapshot.files()));
+        List<String> files = RestingSums.namesOf(snapshot.files());
         return new RunningSums(
                 snapshot,
-                holds ? Optional.of(kept.sums()) : Optional.empty(),
+                seeded().filter(sums -> sums.files().equals(files)),
                 geometry,
                 index,
                 shard.services().options().seriesOnHeapMax());
@@ -223,10 +216,14 @@ public final class ShardDigest {
                     ? Optional.of(new RestingSums(running.grid(), files, deletes))
                     : Optional.empty();
         }
+        return seeded().filter(sums -> sums.files().equals(files));
+    }
+
+    /** Empty once files have come in or deletes were purged. */
+    private Optional<RestingSums> seeded() {
         return Optional.ofNullable(seed)
                 .filter(kept -> kept.contentChanges() == shard.contentChanges())
-                .map(Seed::sums)
-                .filter(sums -> sums.files().equals(files));
+                .map(Seed::sums);
     }
 
     /** What a digest counts at once, and the cells that it has left to be read. */

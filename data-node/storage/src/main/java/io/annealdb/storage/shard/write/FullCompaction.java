@@ -159,20 +159,13 @@ final class FullCompaction {
             if (blocks.summary().isReachedBy(delete)) {
                 RoaringBitmap held = blocks.ids(); // known to the index from here on
                 RoaringBitmap series = shard.services().index().select(delete.series(), held);
-                if (series.stream().anyMatch(id -> hasBlockIn(blocks, id, delete))) {
+                if (series.stream()
+                        .anyMatch(
+                                id ->
+                                        blocks.blocksIn(id, delete.minTime(), delete.maxTime())
+                                                > 0)) {
                     return true;
                 }
-            }
-        }
-        return false;
-    }
-
-    private static boolean hasBlockIn(BlockFile file, int series, Delete delete) {
-        int end = file.endBlock(series);
-        for (int block = file.firstBlock(series); block < end; block++) {
-            if (file.minTime(block) <= delete.maxTime()
-                    && delete.minTime() <= file.maxTime(block)) {
-                return true;
             }
         }
         return false;

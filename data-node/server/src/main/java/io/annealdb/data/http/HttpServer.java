@@ -70,9 +70,10 @@ public final class HttpServer implements AutoCloseable {
 
     private static final long STOP_MS = 5_000;
 
-    /** How long a stop then waits for connections to close, and for one that is idle. */
+    /** How long a stop waits for connections to close, once requests have had their time. */
     private static final long CLOSE_MS = 1_000;
 
+    /** How long it waits then for a connection on which nothing happens. */
     private static final long SHUTDOWN_IDLE_MS = 50;
 
     private final Server server;

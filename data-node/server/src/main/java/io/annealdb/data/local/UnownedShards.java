@@ -149,8 +149,8 @@ final class UnownedShards {
 
     private boolean dropOrphans(ClusterImage image, ShardId id) {
         try {
-            if (image.hasDropped(id)) {
-                engine.drop(id);
+            if (image.hasDropped(id) && !image.isSetAside(id)) {
+                engine.dropOrphans(id);
                 return true;
             }
             if (isCertifiedWithoutIt(image, id)) {

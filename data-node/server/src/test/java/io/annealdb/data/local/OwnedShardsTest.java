@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.MetaRecord;
+import io.annealdb.image.decide.Decisions;
+import io.annealdb.image.decide.MetaRules;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.DropShard;
 import io.annealdb.proto.ImageProto;
+import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.OwnerProto;
 import io.annealdb.proto.OwnerStateProto;
 import io.annealdb.proto.RetentionPolicyProto;
@@ -233,5 +238,33 @@ class OwnedShardsTest {
         disk.remove("data/db/autogen/5/manifest");
         engine = open();
         assertThat(shard().health()).isNotEqualTo(ShardHealth.WHOLE);
+    }
+
+    @Test
+    void anOldOrphanDoesNotTakeTheCopyAlongThatIsKeptForUndrop() throws IOException {
+        shards.follow(image(0, 1, 2));
+        shards.setAsideOrphans(image(0, 2, 3));
+        shards.follow(
+                ClusterImage.fromProto(image(0, 1).toProto().toBuilder().setVersion(8).build()));
+        assertThat(engine.orphans()).containsOnlyKeys(SHARD);
+
+        MetaCommand drop =
+                MetaCommand.newBuilder()
+                        .setNow(1)
+                        .setDropShard(DropShard.newBuilder().setShardId(SHARD.value()))
+                        .build();
+        ClusterImage dropped =
+                ClusterImage.fromProto(
+                        image(0, 1).toProto().toBuilder()
+                                .setVersion(9)
+                                .setRules(MetaRules.KNOWN)
+                                .build());
+        for (MetaRecord record : Decisions.decide(dropped, drop).records()) {
+            dropped = dropped.apply(record);
+        }
+        assertThat(dropped.isSetAside(SHARD)).isTrue();
+        shards.follow(dropped);
+
+        assertThat(engine.dropped()).containsExactly(SHARD);
     }
 }

@@ -2,10 +2,13 @@ package io.annealdb.data.image;
 
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
+import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.meta.client.MetaUnavailableException;
+import io.annealdb.points.NodeId;
 import java.util.Optional;
+import java.util.Set;
 
 /** What this node knows of the cluster, and the way to know better. Any thread may use it. */
 public interface ClusterView {
@@ -18,6 +21,19 @@ public interface ClusterView {
      */
     default String metaTrouble() {
         return "";
+    }
+
+    /** The data nodes that meta has just called alive; none while it does not answer. */
+    default Set<NodeId> livingByMeta() {
+        return Set.of();
+    }
+
+    /**
+     * Whether meta is away, and a time that has come, up to {@code maxTime} in ns, lies after all
+     * groups of a policy that this node knows.
+     */
+    default boolean mayMissGroups(RetentionPolicyInfo policy, long maxTime) {
+        return false;
     }
 
     /**

@@ -2,12 +2,14 @@ package io.annealdb.data.image;
 
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
+import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.meta.client.ImageFollower;
 import io.annealdb.meta.client.MetaService;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.EnsureGroups;
+import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
@@ -18,9 +20,12 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +61,10 @@ public final class ImageCache implements ClusterView, Closeable {
     private final Object advancing = new Object();
     private final AtomicBoolean asking = new AtomicBoolean();
     private final SharedQuestion newest;
+    private final FailingCalls ensuring = new FailingCalls();
     private volatile ClusterImage image;
+    private volatile boolean metaAway;
+    private volatile Set<NodeId> livingByMeta = Set.of();
     private volatile String metaTrouble = "";
     private Optional<ImageFollower> follower = Optional.empty();
     private boolean persisting; // guarded by persistLock
@@ -257,6 +265,31 @@ public final class ImageCache implements ClusterView, Closeable {
         }
     }
 
+    /** Takes meta's answer to a heartbeat; empty if there was none. */
+    public void afterHeartbeat(Optional<HeartbeatReply> reply) {
+        metaAway = reply.map(HeartbeatReply::getLeaderless).orElse(true);
+        livingByMeta =
+                reply.stream()
+                        .flatMap(answer -> answer.getNodesList().stream())
+                        .filter(node -> node.getState().equals("alive"))
+                        .map(node -> new NodeId(node.getNodeId()))
+                        .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Set<NodeId> livingByMeta() {
+        return livingByMeta;
+    }
+
+    @Override
+    public boolean mayMissGroups(RetentionPolicyInfo policy, long maxTime) {
+        if (!metaAway) {
+            return false;
+        }
+        long last = Math.min(maxTime, TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+        return policy.groups().stream().allMatch(group -> group.range().end() <= last);
+    }
+
     @Override
     public Optional<DatabaseInfo> database(String name) throws MetaUnavailableException {
         Optional<DatabaseInfo> known = image.database(name);
@@ -278,7 +311,8 @@ public final class ImageCache implements ClusterView, Closeable {
         long version = 0;
         for (int from = 0; from < all.size(); from += ENSURED_AT_ONCE) {
             List<Long> some = all.subList(from, Math.min(all.size(), from + ENSURED_AT_ONCE));
-            version = meta.execute(ensure(database, policy, some, living)).getImageVersion();
+            MetaCommand command = ensure(database, policy, some, living);
+            version = ensuring.run(() -> meta.execute(command)).getImageVersion();
         }
         for (int i = 0; i < ENSURE_ATTEMPTS && image.version() < version; i++) {
             linearizable();

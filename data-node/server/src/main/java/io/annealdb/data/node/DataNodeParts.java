@@ -191,10 +191,14 @@ public final class DataNodeParts implements Closeable {
                         around.meta(),
                         around.scheduler(),
                         () -> report.heartbeat(images.image(), around.clock().wallMillis()),
-                        reply -> {
-                            images.heardFromMeta(reply.getImageVersion());
-                            keptDeletes.heard(reply.getClosed());
-                            around.hybrid().resumeAbove(reply.getPromised());
+                        answer -> {
+                            images.afterHeartbeat(answer);
+                            answer.ifPresent(
+                                    reply -> {
+                                        images.heardFromMeta(reply.getImageVersion());
+                                        keptDeletes.heard(reply.getClosed());
+                                        around.hybrid().resumeAbove(reply.getPromised());
+                                    });
                         });
         scrubber =
                 new Scrubber(

@@ -22,24 +22,24 @@ final class Heartbeats implements Closeable {
     private final MetaService meta;
     private final Scheduler scheduler;
     private final Supplier<HeartbeatRequest> beat;
-    private final Consumer<HeartbeatReply> heard;
+    private final Consumer<Optional<HeartbeatReply>> replies;
     private Optional<Scheduler.Task> task = Optional.empty();
     private volatile boolean away;
     private volatile boolean leaderless;
 
     /**
      * @param beat what to say now
-     * @param heard told what meta answers
+     * @param replies receives what meta answers to each; empty if it does not
      */
     Heartbeats(
             MetaService meta,
             Scheduler scheduler,
             Supplier<HeartbeatRequest> beat,
-            Consumer<HeartbeatReply> heard) {
+            Consumer<Optional<HeartbeatReply>> replies) {
         this.meta = meta;
         this.scheduler = scheduler;
         this.beat = beat;
-        this.heard = heard;
+        this.replies = replies;
     }
 
     synchronized void start() {
@@ -55,12 +55,13 @@ final class Heartbeats implements Closeable {
                 LOG.info("Meta answers again.");
             }
             leaderless = reply.getLeaderless();
-            heard.accept(reply);
+            replies.accept(Optional.of(reply));
         } catch (MetaUnavailableException e) {
             if (!away) {
                 away = true;
                 LOG.warn("Meta does not answer; this node goes on. {}", e.getMessage());
             }
+            replies.accept(Optional.empty());
         }
     }
 

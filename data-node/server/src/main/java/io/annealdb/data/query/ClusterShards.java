@@ -88,7 +88,13 @@ final class ClusterShards {
         public List<ShardSource> open(
                 String database, String retentionPolicy, long minTime, long maxTime) {
             List<ShardSource> sources = new ArrayList<>();
-            for (ShardGroupInfo group : policy(database, retentionPolicy).groups()) {
+            RetentionPolicyInfo policy = policy(database, retentionPolicy);
+            if (readings.mode() == ReadMode.CLUSTER
+                    && cluster.mayMissGroups(policy, maxTime)
+                    && !owners.reachesAll(cluster.image())) {
+                readings.noteUnknownGroups(policy.name());
+            }
+            for (ShardGroupInfo group : policy.groups()) {
                 boolean overlaps =
                         group.range().start() <= maxTime && minTime < group.range().end();
                 for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
@@ -252,13 +258,14 @@ final class ClusterShards {
     private FailoverShardSource anyOwner(
             TimeRange times, ShardInfo shard, List<NodeId> order, ShardReadings readings) {
         return new FailoverShardSource(
-                shard.id(),
-                times,
-                order,
-                () -> cluster.askForOwnersAfter(shard).map(owners::order),
-                node -> node.equals(self) ? own : peers.peer(node),
-                readings,
-                helpers);
+                        shard.id(),
+                        times,
+                        order,
+                        () -> cluster.askForOwnersAfter(shard).map(owners::order),
+                        node -> node.equals(self) ? own : peers.peer(node),
+                        readings,
+                        helpers)
+                .notingDebts(node -> owners.hasDebt(shard.id(), node));
     }
 
     private FailoverShardSource ownCopy(TimeRange times, ShardInfo shard, ShardReadings readings) {

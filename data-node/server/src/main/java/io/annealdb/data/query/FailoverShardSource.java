@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -51,6 +52,7 @@ final class FailoverShardSource implements ShardSource {
     private final Set<NodeId> missing = new HashSet<>(); // owners that have lost their copies
     private final Set<ResumingScan> scans = new HashSet<>();
     private List<NodeId> owners;
+    private Predicate<NodeId> hasDebt = owner -> false;
 
     /** Null before the first choice, and when nobody is left. */
     private NodeId current;
@@ -89,6 +91,12 @@ final class FailoverShardSource implements ShardSource {
         this.later = later;
         this.reads = reads;
         this.readings = readings;
+    }
+
+    /** Before the first read: a copy with a debt is read like a whole one, but noted. */
+    FailoverShardSource notingDebts(Predicate<NodeId> ofCopy) {
+        hasDebt = ofCopy;
+        return this;
     }
 
     /** This node's own copy, whatever its health. */
@@ -282,6 +290,9 @@ final class FailoverShardSource implements ShardSource {
             readings.noteIncomplete(shard, lastTrouble + "; left out");
         } else if (asItIs) {
             readings.noteIncomplete(shard, lastTrouble + "; read as it is on node " + current);
+        } else if (hasDebt.test(current)) {
+            readings.noteIncomplete(
+                    shard, "read on node " + current + ", whose copy misses writes until a repair");
         }
         return !nobody;
     }

@@ -1,6 +1,8 @@
 package io.annealdb.data.query;
 
 import io.annealdb.data.peer.PeerHealth;
+import io.annealdb.image.ClusterImage;
+import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardInfo;
@@ -73,6 +75,16 @@ public final class OwnerChoice {
         moveToEnd(order, node -> owed.test(shard.id(), node));
         moveToEnd(order, node -> !lives(node));
         return order;
+    }
+
+    /** Whether a copy is known to miss points. */
+    boolean hasDebt(ShardId shard, NodeId owner) {
+        return owed.test(shard, owner);
+    }
+
+    /** Whether all data nodes answer this one. */
+    boolean reachesAll(ClusterImage image) {
+        return image.dataNodes().stream().map(DataNodeInfo::id).allMatch(health::live);
     }
 
     private static void moveToEnd(List<NodeId> order, Predicate<NodeId> which) {

@@ -97,6 +97,22 @@ final class ShardReadings {
         incomplete.put(shard, why);
     }
 
+    /**
+     * Notes that others may have made groups of a policy without this node.
+     *
+     * @throws QueryException if the client wants all or nothing
+     */
+    void noteUnknownGroups(String policy) {
+        String why =
+                "this node reaches neither meta nor all data nodes, so it may not know the newest"
+                        + " shard groups of policy "
+                        + policy;
+        if (request.requireComplete()) {
+            throw new QueryException(why + "; complete answer required");
+        }
+        note(why + "; ask another node");
+    }
+
     SortedMap<ShardId, String> incomplete() {
         return Collections.unmodifiableSortedMap(incomplete);
     }

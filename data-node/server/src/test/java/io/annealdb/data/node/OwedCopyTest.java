@@ -33,7 +33,9 @@ class OwedCopyTest {
             assertThat(cluster.query(2, COUNT)).endsWith(",2]]}]}]}\n");
 
             cluster.stop(1);
-            assertThat(cluster.query(2, COUNT)).endsWith(",1]]}]}]}\n");
+            assertThat(cluster.query(2, COUNT))
+                    .contains(",1]]")
+                    .contains("whose copy misses writes until a repair");
         }
     }
 }

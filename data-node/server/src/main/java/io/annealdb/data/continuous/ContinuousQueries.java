@@ -2,6 +2,7 @@ package io.annealdb.data.continuous;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.query.QueryRequest;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +79,9 @@ public final class ContinuousQueries implements Closeable {
 
     /** Queries of which a run was too much: they go on in short steps until nothing is due. */
     private final Set<Long> inShortSteps = new HashSet<>();
+
+    /** The id of the last query of a full batch; 0 after one that took all that was due. */
+    private long lastInTurn;
 
     private Optional<Scheduler.Task> looking = Optional.empty();
     private volatile Optional<RunningQuery> running = Optional.empty();
@@ -146,18 +151,42 @@ public final class ContinuousQueries implements Closeable {
 
     private List<Due> due() {
         ClusterImage image = cluster.image();
-        parsed.keySet().removeIf(id -> image.continuousQuery(id).isEmpty());
-        resting.keySet().removeIf(id -> image.continuousQuery(id).isEmpty());
-        inShortSteps.removeIf(id -> image.continuousQuery(id).isEmpty());
+        if (isInMinority()) {
+            return List.of();
+        }
+        List<ContinuousQueryInfo> queries = image.continuousQueries();
+        Set<Long> ids = queries.stream().map(ContinuousQueryInfo::id).collect(Collectors.toSet());
+        parsed.keySet().retainAll(ids);
+        resting.keySet().retainAll(ids);
+        inShortSteps.retainAll(ids);
         List<Due> due = new ArrayList<>();
-        for (ContinuousQueryInfo query : image.continuousQueries()) {
+        for (ContinuousQueryInfo query : inTurn(queries)) {
             if (due.size() < TAKEN_MAX && !rests(query) && !runsElsewhere(query, image)) {
                 due(query, image)
                         .filter(run -> !waitsForAnother(query, run, image))
                         .ifPresent(run -> due.add(new Due(query, run)));
             }
         }
+        lastInTurn = due.size() == TAKEN_MAX ? due.get(TAKEN_MAX - 1).query().id() : 0;
         return due;
+    }
+
+    /** Those after the last that had its turn come first: early ones may be due all the time. */
+    private Iterable<ContinuousQueryInfo> inTurn(List<ContinuousQueryInfo> queries) {
+        return Iterables.concat(
+                Iterables.filter(queries, query -> query.id() > lastInTurn),
+                Iterables.filter(queries, query -> query.id() <= lastInTurn));
+    }
+
+    /**
+     * Whether this node reaches fewer than half of the nodes that meta sees alive. Its copies then
+     * miss most writes, and the others run the queries.
+     */
+    private boolean isInMinority() {
+        Set<NodeId> living = cluster.livingByMeta();
+        long reached =
+                living.stream().filter(node -> node.equals(self) || health.live(node)).count();
+        return 2 * reached < living.size();
     }
 
     /**

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -55,12 +56,16 @@ class ContinuousQueriesTest {
     /** What was run, {@code query from-to}, in order. */
     private final List<String> runs = new ArrayList<>();
 
+    /** What runs have taken, beside the time that the test lets pass. */
+    private Duration late = Duration.ZERO;
+
     private RuntimeException failure;
     private Runnable during = () -> {};
 
     /** A node whose statements are written down, not executed. */
     private final class Node implements ClusterView, Statements {
         boolean dead;
+        Set<NodeId> living = Set.of();
         final CutMeta cut = new CutMeta(meta, () -> dead);
         final PeerHealth health = new PeerHealth(new MetricRegistry());
         final ContinuousQueries queries;
@@ -75,7 +80,7 @@ class ContinuousQueriesTest {
                             health,
                             this,
                             time,
-                            time::instant,
+                            () -> time.instant().plus(late),
                             time::instant,
                             new MetricRegistry());
             queries.start();
@@ -88,6 +93,11 @@ class ContinuousQueriesTest {
             } catch (MetaUnavailableException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        @Override
+        public Set<NodeId> livingByMeta() {
+            return living;
         }
 
         @Override
@@ -322,5 +332,44 @@ class ContinuousQueriesTest {
         time.pass(Duration.ofSeconds(80));
 
         assertThat(runs).hasSize(6).endsWith("13:04-13:05", "13:00-13:05");
+    }
+
+    @Test
+    void queriesThatAreAlwaysDueKeepNoLaterOneFromItsTurn() throws MetaUnavailableException {
+        nodes.subList(1, 3).forEach(this::die);
+        for (int i = 0; i < 20; i++) {
+            String name = "q" + i;
+            execute(
+                    MetaCommand.newBuilder()
+                            .setCreateContinuousQuery(
+                                    CreateContinuousQuery.newBuilder()
+                                            .setDatabase("db")
+                                            .setName(name)
+                                            .setText(
+                                                    "CREATE CONTINUOUS QUERY %s ON db BEGIN SELECT max(v) INTO %s FROM m GROUP BY time(1s) END"
+                                                            .formatted(name, name))));
+        }
+        during =
+                () -> {
+                    late = late.plusSeconds(1);
+                    if (runs.size() == 100) {
+                        nodes.get(0).queries.close();
+                    }
+                };
+        time.pass(Duration.ofSeconds(5));
+        assertThat(nodes.get(0).image().continuousQueries())
+                .allMatch(query -> query.ranTo() >= START.getEpochSecond() * 1_000_000_000L);
+    }
+
+    @Test
+    void aNodeThatReachesFewOfTheLivingRunsNothing() {
+        nodes.subList(1, 3).forEach(this::die);
+        nodes.get(0).living = Set.of(new NodeId(1), new NodeId(2), new NodeId(3));
+        time.pass(Duration.ofSeconds(70));
+        assertThat(runs).isEmpty();
+
+        nodes.get(0).living = Set.of(new NodeId(1));
+        time.pass(Duration.ofSeconds(5));
+        assertThat(runs).isNotEmpty();
     }
 }

@@ -10,6 +10,7 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.codec.RowsInParts;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Something a node has missed and is to be sent again, as it stands in a queue. It is acknowledged
@@ -229,5 +230,20 @@ record Hint(
                 in.readLong(),
                 in.readCount(Integer.MAX_VALUE, "points"),
                 in.readBytes(in.remaining()));
+    }
+
+    /** The rows of hints, one after the other, each with its stamp. */
+    static Rows rowsOf(List<Hint> hints) {
+        if (hints.size() == 1) {
+            return hints.get(0).rows();
+        }
+        Rows.Builder all = Rows.builder();
+        for (Hint hint : hints) {
+            Rows rows = hint.rows();
+            for (int row = 0; row < rows.size(); row++) {
+                all.add(rows, row);
+            }
+        }
+        return all.build();
     }
 }

@@ -6,7 +6,6 @@ import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
-import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
@@ -95,17 +94,7 @@ final class HintCalls {
     }
 
     private static byte[] encoded(List<Hint> hints) {
-        if (hints.size() == 1) {
-            return hints.get(0).body();
-        }
-        Rows.Builder all = Rows.builder();
-        for (Hint hint : hints) {
-            Rows rows = hint.rows();
-            for (int row = 0; row < rows.size(); row++) {
-                all.add(rows, row);
-            }
-        }
-        return RowsCodec.encode(all.build());
+        return hints.size() == 1 ? hints.get(0).body() : RowsCodec.encode(Hint.rowsOf(hints));
     }
 
     private static List<Call> send(Peer peer, Targets targets) {

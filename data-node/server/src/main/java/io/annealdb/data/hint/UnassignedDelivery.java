@@ -7,7 +7,9 @@ import io.annealdb.points.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,17 +70,18 @@ final class UnassignedDelivery {
                 again(Duration.ZERO);
                 return;
             }
-            List<CompletableFuture<Resolved>> parts = new ArrayList<>();
-            for (Hint hint : batch.hints()) {
-                parts.add(resolve(hint));
-            }
+            List<List<Hint>> groups = byPolicy(batch);
+            List<CompletableFuture<Resolved>> parts = groups.stream().map(this::resolve).toList();
             CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                     .whenComplete(
                             (none, failure) -> {
                                 if (failure != null) {
                                     failed(failure);
                                 } else {
-                                    resolved(batch, parts.stream().map(p -> p.join()).toList());
+                                    resolved(
+                                            batch,
+                                            groups,
+                                            parts.stream().map(p -> p.join()).toList());
                                 }
                             });
         } catch (IOException | RuntimeException | Error e) {
@@ -102,16 +105,30 @@ final class UnassignedDelivery {
         }
     }
 
-    private CompletableFuture<Resolved> resolve(Hint hint) {
-        try {
-            return resolver.resolve(hint.databaseId(), hint.policy(), hint.rows());
-        } catch (MalformedException e) {
-            LOG.error("points without a shard group are unreadable: {}", e.getMessage());
-            return CompletableFuture.completedFuture(Resolved.DROPPED);
+    /** Each group costs one question to meta and one call an owner, however many writes it had. */
+    private List<List<Hint>> byPolicy(Batch batch) {
+        Map<Map.Entry<Long, String>, List<Hint>> groups = new LinkedHashMap<>();
+        for (Hint hint : batch.hints()) {
+            try {
+                hint.check();
+                groups.computeIfAbsent(
+                                Map.entry(hint.databaseId(), hint.policy()),
+                                policy -> new ArrayList<>())
+                        .add(hint);
+            } catch (MalformedException e) {
+                LOG.error("points without a shard group are unreadable: {}", e.getMessage());
+                counters.discarded.mark();
+            }
         }
+        return List.copyOf(groups.values());
     }
 
-    private void resolved(Batch batch, List<Resolved> parts) {
+    private CompletableFuture<Resolved> resolve(List<Hint> together) {
+        Hint first = together.get(0);
+        return resolver.resolve(first.databaseId(), first.policy(), Hint.rowsOf(together));
+    }
+
+    private void resolved(Batch batch, List<List<Hint>> groups, List<Resolved> parts) {
         if (parts.contains(Resolved.NOT_YET)) {
             counters.failed.mark();
             again(pause);
@@ -119,16 +136,28 @@ final class UnassignedDelivery {
         }
         try {
             for (int i = 0; i < parts.size(); i++) {
-                if (parts.get(i) == Resolved.SET_ASIDE) {
-                    dropped.keep(batch.hints().get(i));
-                }
+                finish(groups.get(i), parts.get(i));
             }
             queue.confirm(batch);
             counters.sent.mark(batch.points());
-            counters.discarded.mark(parts.stream().filter(Resolved.DROPPED::equals).count());
             again(Duration.ZERO);
         } catch (IOException | RuntimeException | Error e) {
             failed(e);
+        }
+    }
+
+    private void finish(List<Hint> together, Resolved outcome) throws IOException {
+        if (outcome == Resolved.SET_ASIDE) {
+            for (Hint hint : together) {
+                dropped.keep(hint);
+            }
+        } else if (outcome == Resolved.DROPPED) {
+            counters.discarded.mark(together.size());
+            LOG.warn(
+                    "{} writes for policy {} of database id {} are discarded: it was dropped.",
+                    together.size(),
+                    together.get(0).policy(),
+                    together.get(0).databaseId());
         }
     }
 

@@ -5,6 +5,7 @@ import io.annealdb.proto.ImageChangeProto;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.ListChangeProto;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The fields in which two images differ, whatever they are: so that one that is new in the image
@@ -55,7 +56,10 @@ final class FieldChanges {
                 .build();
     }
 
-    static ImageProto apply(ImageProto older, ImageChangeProto change) {
+    /**
+     * @param others numbers of lists that are left as they are
+     */
+    static ImageProto apply(ImageProto older, ImageChangeProto change, Set<Integer> others) {
         ImageProto.Builder out = older.toBuilder();
         for (int number : change.getEmptiedList()) {
             FieldDescriptor field = ImageProto.getDescriptor().findFieldByNumber(number);
@@ -73,7 +77,8 @@ final class FieldChanges {
                         });
         for (ListChangeProto list : change.getListsList()) {
             FieldDescriptor field = ImageProto.getDescriptor().findFieldByNumber(list.getField());
-            if (field != null) { // else of a newer version of AnnealDB
+            // One that is unknown is of a newer version of AnnealDB.
+            if (field != null && !others.contains(list.getField())) {
                 apply(field, (List<?>) older.getField(field), list, change.getImage(), out);
             }
         }

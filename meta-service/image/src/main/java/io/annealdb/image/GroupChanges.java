@@ -30,11 +30,27 @@ public final class GroupChanges {
         if (older == newer) {
             return;
         }
+        // After one that has gone, all others stand at another place.
+        int tail = 0;
+        while (tail < Math.min(older.size(), newer.size())
+                && older.get(older.size() - 1 - tail) == newer.get(newer.size() - 1 - tail)) {
+            tail++;
+        }
+        compare(
+                older.subList(0, older.size() - tail),
+                newer.subList(0, newer.size() - tail),
+                found);
+    }
+
+    private static void compare(List<DatabaseInfo> older, List<DatabaseInfo> newer, Found found) {
         for (int i = 0; i < older.size(); i++) {
             DatabaseInfo gone = older.get(i);
             DatabaseInfo now = byId(newer, gone.id(), i);
+            if (now == gone) {
+                continue;
+            }
             for (RetentionPolicyInfo policy : gone.policies()) {
-                if (now != gone && (now == null || byName(now, policy.name()) == null)) {
+                if (now == null || byName(now, policy.name()) == null) {
                     between(gone, policy, policy.shardGroups(), ShardGroups.NONE, found);
                 }
             }

@@ -1,5 +1,7 @@
 package io.annealdb.image;
 
+import io.annealdb.image.account.AccountCodec;
+import io.annealdb.image.account.UserInfo;
 import io.annealdb.image.repair.CertificateCodec;
 import io.annealdb.image.repair.JobChanges;
 import io.annealdb.points.NodeId;
@@ -8,18 +10,24 @@ import io.annealdb.points.TimeRange;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.HashKey;
 import io.annealdb.points.keyed.KeyedList;
+import io.annealdb.proto.ContinuousQueryProto;
+import io.annealdb.proto.DatabaseProto;
 import io.annealdb.proto.HeldProto;
 import io.annealdb.proto.ImageChangeProto;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.PlacedGroupProto;
 import io.annealdb.proto.PolicyChangeProto;
 import io.annealdb.proto.ShardProto;
+import io.annealdb.proto.UserProto;
 import io.annealdb.repair.job.ShardCertificate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,12 +36,38 @@ import java.util.TreeMap;
  * version.
  *
  * <pre>
- *   earlier, later image ─▶ {@link FieldChanges}   nodes, policies, users: whatever is short
+ *   earlier, later image ─▶ {@link FieldChanges}   nodes, counters: whatever is short
+ *                       ├─▶ {@link LongList}       databases, continuous queries, users
  *                       ├─▶ {@link GroupChanges}   shard groups, shards
  *                       └─▶ {@link JobChanges}, certificates, what nodes have held
  * </pre>
  */
 final class ImageChangeCodec {
+    /** Without their shard groups. */
+    private static final LongList<DatabaseInfo, DatabaseProto> DATABASES =
+            new LongList<>(
+                    ImageProto.DATABASES_FIELD_NUMBER,
+                    DatabaseProto.class,
+                    database -> ImageCodec.encode(database, false),
+                    ImageCodec::decode);
+
+    private static final LongList<ContinuousQueryInfo, ContinuousQueryProto> QUERIES =
+            new LongList<>(
+                    ImageProto.CONTINUOUS_QUERIES_FIELD_NUMBER,
+                    ContinuousQueryProto.class,
+                    ContinuousQueryCodec::encode,
+                    ContinuousQueryCodec::decode);
+
+    private static final LongList<UserInfo, UserProto> USERS =
+            new LongList<>(
+                    ImageProto.USERS_FIELD_NUMBER,
+                    UserProto.class,
+                    AccountCodec::encode,
+                    AccountCodec::decode);
+
+    private static final Set<Integer> LONG_LISTS =
+            Set.of(DATABASES.number(), QUERIES.number(), USERS.number());
+
     private ImageChangeCodec() {}
 
     static ImageChangeProto encode(ClusterImage older, ClusterImage newer) {
@@ -43,6 +77,9 @@ final class ImageChangeCodec {
         }
         boolean drops = older.droppedShards() != newer.droppedShards();
         FieldChanges.encode(fields(older, drops), fields(newer, drops), out);
+        DATABASES.encode(older.databases(), newer.databases(), out);
+        QUERIES.encode(older.continuousQueries(), newer.continuousQueries(), out);
+        USERS.encode(older.users(), newer.users(), out);
         encodeGroups(older, newer, out);
         encodeHeld(older, newer, out);
         newer.certificatesByShard()
@@ -193,7 +230,10 @@ final class ImageChangeCodec {
         boolean drops =
                 change.getListsList().stream()
                         .anyMatch(list -> list.getField() == ImageProto.DROPPED_FIELD_NUMBER);
-        ImageDraft draft = ImageCodec.draft(FieldChanges.apply(fields(older, drops), change));
+        ImageDraft draft =
+                ImageCodec.draft(FieldChanges.apply(fields(older, drops), change, LONG_LISTS));
+        draft.continuousQueries = QUERIES.apply(older.continuousQueries(), change);
+        draft.users = USERS.apply(older.users(), change);
         if (!drops) {
             draft.dropped = older.droppedShards();
         }
@@ -226,41 +266,52 @@ final class ImageChangeCodec {
         change.getPoliciesList()
                 .forEach(
                         each -> changes.put(List.of(each.getDatabaseId(), each.getPolicy()), each));
+        Map<Long, DatabaseInfo> before = new HashMap<>();
+        older.databases().forEach(database -> before.put(database.id(), database));
+        Set<Long> withOtherGroups = new HashSet<>();
+        change.getPoliciesList().forEach(each -> withOtherGroups.add(each.getDatabaseId()));
+        draft.databases = new ArrayList<>(DATABASES.apply(older.databases(), change));
         draft.databases.replaceAll(
                 database ->
-                        new DatabaseInfo(
-                                database.id(),
-                                database.name(),
-                                database.defaultPolicy(),
-                                database.policies().stream()
-                                        .map(
-                                                policy ->
-                                                        policy.withGroups(
-                                                                groups(
-                                                                        older,
-                                                                        database,
-                                                                        policy,
-                                                                        changes,
-                                                                        draft.hashKey)))
-                                        .toList()));
+                        database == before.get(database.id())
+                                        && !withOtherGroups.contains(database.id())
+                                ? database
+                                : withGroups(
+                                        older,
+                                        before.get(database.id()),
+                                        database,
+                                        changes,
+                                        draft.hashKey));
         draft.index = older.index().follow(older.databases(), draft.databases);
     }
 
-    private static ShardGroups groups(
+    /**
+     * @param before null if the database is new
+     */
+    private static DatabaseInfo withGroups(
             ClusterImage older,
+            DatabaseInfo before,
             DatabaseInfo database,
-            RetentionPolicyInfo policy,
             Map<List<Object>, PolicyChangeProto> changes,
             HashKey key) {
-        ShardGroups groups =
-                older.database(database.id())
-                        .flatMap(before -> before.policy(policy.name()))
-                        .map(RetentionPolicyInfo::shardGroups)
-                        .orElse(ShardGroups.NONE);
-        PolicyChangeProto change = changes.get(List.of(database.id(), policy.name()));
-        if (change == null) {
-            return groups;
+        List<RetentionPolicyInfo> policies = new ArrayList<>();
+        for (RetentionPolicyInfo policy : database.policies()) {
+            ShardGroups groups =
+                    Optional.ofNullable(before)
+                            .flatMap(known -> known.policy(policy.name()))
+                            .map(RetentionPolicyInfo::shardGroups)
+                            .orElse(ShardGroups.NONE);
+            PolicyChangeProto change = changes.get(List.of(database.id(), policy.name()));
+            policies.add(
+                    policy.withGroups(
+                            change == null ? groups : changed(older, groups, change, key)));
         }
+        return new DatabaseInfo(database.id(), database.name(), database.defaultPolicy(), policies);
+    }
+
+    private static ShardGroups changed(
+            ClusterImage older, ShardGroups before, PolicyChangeProto change, HashKey key) {
+        ShardGroups groups = before;
         for (long start : change.getGoneList()) {
             groups = groups.without(start);
         }

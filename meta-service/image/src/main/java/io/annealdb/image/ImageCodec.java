@@ -39,8 +39,8 @@ final class ImageCodec {
     /**
      * The image without its certificates, repairs and what was dropped.
      *
-     * @param whole else also without shard groups, and without what data nodes have held: {@link
-     *     ImageChangeCodec} has places of their own for these
+     * @param whole else also without databases, continuous queries and users, and without what data
+     *     nodes have held: {@link ImageChangeCodec} has places of their own for these
      */
     static ImageProto encodeLight(ClusterImage image, boolean whole) {
         ImageProto.Builder out =
@@ -72,7 +72,6 @@ final class ImageCodec {
                                                 .setOperatorAddress(node.operatorAddress())
                                                 .setRaftAddress(node.raftAddress())));
         image.removedNodes().forEach(node -> out.addRemovedNodes(encode(node)));
-        image.databases().forEach(database -> out.addDatabases(encode(database, whole)));
         image.acceptedLosses()
                 .forEach(
                         loss ->
@@ -80,9 +79,12 @@ final class ImageCodec {
                                         AcceptedLossProto.newBuilder()
                                                 .setShardId(loss.shard().value())
                                                 .setAt(loss.at())));
-        image.continuousQueries()
-                .forEach(query -> out.addContinuousQueries(ContinuousQueryCodec.encode(query)));
-        image.users().forEach(user -> out.addUsers(AccountCodec.encode(user)));
+        if (whole) {
+            image.databases().forEach(database -> out.addDatabases(encode(database, true)));
+            image.continuousQueries()
+                    .forEach(query -> out.addContinuousQueries(ContinuousQueryCodec.encode(query)));
+            image.users().forEach(user -> out.addUsers(AccountCodec.encode(user)));
+        }
         image.subscriptions().forEach(each -> out.addSubscriptions(SubscriptionCodec.encode(each)));
         return out.build();
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.GroupChanges;
 import io.annealdb.image.ShardGroupInfo;
+import io.annealdb.proto.DropDatabase;
 import io.annealdb.proto.ImageChangeProto;
+import io.annealdb.proto.MetaCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,5 +61,22 @@ class ManyShardsTest {
         assertThat(found).hasSize(1);
         assertThat(cluster.image.databases().get(0).policies().get(0).groups().get(7))
                 .isSameAs(before.databases().get(0).policies().get(0).groups().get(7));
+    }
+
+    @Test
+    void aChangeLeavesOtherDatabasesTheObjectsThatTheyWere() {
+        Commands cluster = cluster(3);
+        cluster.run(Commands.createDatabase("gone", Commands.policy("autogen")));
+        cluster.run(Commands.createDatabase("other", Commands.policy("autogen")));
+        ClusterImage before = cluster.image;
+        cluster.run(Commands.ensureGroups("db", "", weeks(3, 4)));
+        cluster.run(
+                MetaCommand.newBuilder()
+                        .setDropDatabase(DropDatabase.newBuilder().setName("gone")));
+
+        ClusterImage after = before.changedBy(cluster.image.changeSince(before));
+
+        assertThat(after).isEqualTo(cluster.image);
+        assertThat(after.database("other")).containsSame(before.database("other").orElseThrow());
     }
 }

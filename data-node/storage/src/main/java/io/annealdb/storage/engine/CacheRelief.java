@@ -9,10 +9,12 @@ import io.annealdb.storage.shard.LocalShard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +40,11 @@ final class CacheRelief {
     private final Scheduler scheduler;
     private final StorageMetrics metrics;
 
-    /** Held while shards are flushed: whoever waits for it looks at the limits again. */
-    private final Lock relieving = new ReentrantLock();
+    /**
+     * Held while a shard is flushed: whoever waits for it looks at the limits again. Fair, so that
+     * a writer waits for one flush, and not for those of a thousand shards.
+     */
+    private final Lock relieving = new ReentrantLock(true);
 
     private boolean warned; // guarded by the lock
 
@@ -85,9 +90,10 @@ final class CacheRelief {
      * gate refuses what comes next.
      */
     void grown() {
-        if (bytes() > bytesMax()) {
-            flushAsPlanned();
-        } else if (!planned && !stopped && isDue(shards.caches())) {
+        if (isFull()) {
+            flushLogged(this::isFull);
+        }
+        if (!planned && !stopped && isDue(shards.caches())) {
             planned = true;
             scheduler.execute(this::flushAsPlanned);
         } else if (shards.caches().backlog() > 2 * BACKLOG_BYTES_MAX) {
@@ -101,34 +107,58 @@ final class CacheRelief {
         relieving.unlock();
     }
 
+    private boolean isFull() {
+        return bytes() > bytesMax();
+    }
+
     private void flushAsPlanned() {
         try {
-            if (!stopped) {
-                flushLargest();
-            }
-        } catch (IOException | RuntimeException e) {
-            metrics.failures.inc();
-            LOG.error("A cache could not be flushed; its rows stay in memory and in the log", e);
+            flushLogged(() -> isDue(shards.caches()) || isFull());
         } finally {
             planned = false;
         }
     }
 
+    private void flushLogged(BooleanSupplier needed) {
+        try {
+            flushWhile(() -> !stopped && needed.getAsBoolean());
+        } catch (IOException | RuntimeException e) {
+            metrics.failures.inc();
+            LOG.error("A cache could not be flushed; its rows stay in memory and in the log", e);
+        }
+    }
+
     /**
-     * Flushes shards, the largest cache first, until no flush is due.
+     * Flushes shards, the largest cache first, until the caches are within their limit.
      *
      * @throws IOException at the end, if one could not be flushed: that keeps no other from it
      */
     void flushLargest() throws IOException {
-        relieving.lock();
-        try {
-            flushWhileAboveLimits();
-        } finally {
-            relieving.unlock();
-        }
+        flushWhile(this::isFull);
     }
 
-    private void flushWhileAboveLimits() throws IOException {
+    /** Goes through the shards once at most. */
+    private void flushWhile(BooleanSupplier needed) throws IOException {
+        FirstFailure failure = new FirstFailure();
+        Iterator<LocalShard> left = null; // sorted once it is this caller's turn
+        while (left == null || left.hasNext()) {
+            relieving.lock();
+            try {
+                if (!needed.getAsBoolean()) {
+                    break;
+                }
+                left = left == null ? largestFirst().iterator() : left;
+                if (left.hasNext()) {
+                    failure.of(left.next()::flush);
+                }
+            } finally {
+                relieving.unlock();
+            }
+        }
+        failure.rethrow();
+    }
+
+    private List<LocalShard> largestFirst() {
         warnIfCrowded(shards.caches());
         // At the turn of a group the old shard has the largest cache, and none of the backlog.
         boolean forHeap = bytes() > bytesMax() || shards.caches().freed() > bytesMax() / 2;
@@ -137,14 +167,7 @@ final class CacheRelief {
                 Maps.toMap(shards, shard -> weight.applyAsLong(shard.cacheSize()));
         List<LocalShard> bySize = new ArrayList<>(weights.keySet());
         bySize.sort(Comparator.comparing(weights::get, Comparator.reverseOrder()));
-        FirstFailure failure = new FirstFailure();
-        for (LocalShard shard : bySize) {
-            if (!isDue(shards.caches()) && bytes() <= bytesMax()) {
-                break;
-            }
-            failure.of(shard::flush);
-        }
-        failure.rethrow();
+        return bySize;
     }
 
     private void warnIfCrowded(CacheSize size) {

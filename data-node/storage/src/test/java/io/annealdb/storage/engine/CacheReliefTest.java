@@ -154,4 +154,21 @@ class CacheReliefTest {
         assertThat(old.hasUnflushedRows()).isTrue();
         fixture.engine.close();
     }
+
+    @Test
+    void aWriterFlushesOnlyUntilTheCachesAreWithinTheirLimit() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(4_000_000).build());
+        for (int id = 100;
+                fixture.disk.files().stream().noneMatch(f -> f.endsWith(".block"));
+                id++) {
+            fixture.engine.openOrCreate(TestEngine.spec(id)).store(round(0, 20, 200, "h"));
+        }
+        assertThat(fixture.disk.files()).filteredOn(f -> f.endsWith(".block")).hasSizeLessThan(4);
+
+        fixture.scheduler.runAll();
+        assertThat(fixture.disk.files())
+                .filteredOn(f -> f.endsWith(".block"))
+                .hasSizeGreaterThan(8);
+        fixture.engine.close();
+    }
 }

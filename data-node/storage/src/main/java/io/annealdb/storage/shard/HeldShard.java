@@ -242,13 +242,21 @@ public final class HeldShard implements Shard {
 
     /**
      * As {@link #rest}, when the heap is short: if nobody has used it for some seconds, or it has
-     * deletes, which take heap in each of the shards that they went to.
+     * deletes, which take heap in each of the shards that they went to. One that rests forgets a
+     * long list of its series.
      */
     public void restForHeap() {
         LocalShard shard = open;
         if (shard != null && (unused > 1 || shard.hasDeletes())) {
             rest();
         }
+        if (!isOpen()) {
+            lighten();
+        }
+    }
+
+    private synchronized void lighten() {
+        rest = rest.light();
     }
 
     /** Whether it keeps any deletes, settled or not. */

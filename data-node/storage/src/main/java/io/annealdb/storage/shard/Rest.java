@@ -41,4 +41,26 @@ record Rest(
                     0,
                     Optional.of(new RoaringBitmap()),
                     true);
+
+    /** Series that lie scattered take up to two bytes each. */
+    private static final int SMALL_SERIES_BYTES = 1_024;
+
+    /** Without what is large, and can be read from the shard's files again. */
+    Rest light() {
+        boolean large =
+                series.filter(ids -> ids.getLongSizeInBytes() > SMALL_SERIES_BYTES).isPresent();
+        return large
+                ? new Rest(
+                        root,
+                        deletes,
+                        fence,
+                        settled,
+                        highest,
+                        bytes,
+                        rows,
+                        files,
+                        Optional.empty(),
+                        merged)
+                : this;
+    }
 }

@@ -26,13 +26,16 @@ record MovingJob(CommandContext context, OutputOption output) {
             output.print(started, () -> StartedTable.print(started, context.terminal()));
             return ExitCode.DONE;
         }
-        RepairReport report =
-                new RepairWatch(
-                                connection.meta(),
-                                connection.image(),
-                                context.clock(),
-                                context.terminal())
-                        .untilEnded(reply.getRepairId());
+        return tell(untilEnded(connection, reply));
+    }
+
+    RepairReport untilEnded(ClusterConnection connection, MetaReply reply) {
+        return new RepairWatch(
+                        connection.meta(), connection.image(), context.clock(), context.terminal())
+                .untilEnded(reply.getRepairId());
+    }
+
+    int tell(RepairReport report) {
         output.print(report, () -> RepairTable.print(report, context.terminal()));
         return report.state().equals("done") ? ExitCode.DONE : ExitCode.FAILED;
     }

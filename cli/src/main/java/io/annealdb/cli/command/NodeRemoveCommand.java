@@ -9,6 +9,9 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.RemoveDataNode;
+import io.annealdb.repair.job.JobState;
+import io.annealdb.repair.job.RepairJob;
+import io.annealdb.repair.job.RepairKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +38,8 @@ final class NodeRemoveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterConnection connection = node.connect()) {
-            DataNodeInfo known = NodeNames.find(connection.image(), name);
+            ClusterImage before = connection.image();
+            DataNodeInfo known = NodeNames.find(before, name);
             connection
                     .meta()
                     .execute(
@@ -49,7 +53,23 @@ final class NodeRemoveCommand implements Callable<Integer> {
             RemovedNodeReport report =
                     RemovedNodeReport.of(after.removedNode(known.id()).orElseThrow(), after);
             node.output().print(report, () -> print(report));
+            noteCancelledJobs(before, after);
             return ExitCode.DONE;
+        }
+    }
+
+    private void noteCancelledJobs(ClusterImage before, ClusterImage after) {
+        for (RepairJob job : after.repairs()) {
+            boolean ran = before.repair(job.id()).filter(old -> !old.state().ended()).isPresent();
+            if (ran
+                    && job.state() == JobState.CANCELLED
+                    && job.order().kind() == RepairKind.OPERATOR) {
+                node.context()
+                        .terminal()
+                        .note(
+                                "%s (%s) is cancelled, since it named this node; start it again."
+                                        .formatted(job.name(), job.order().reason()));
+            }
         }
     }
 

@@ -21,7 +21,7 @@ public final class RebalanceTable {
                     move.shard(),
                     move.database(),
                     move.from() == null ? "one copy more" : move.from(),
-                    move.to());
+                    move.to() == null ? "one copy fewer" : move.to());
         }
         table.print(terminal);
     }

@@ -122,6 +122,12 @@ final class ShardRing {
         if (waitsForOwners()) {
             return;
         }
+        List<NodeId> needed = copies.last().absentForMove();
+        if (!needed.isEmpty()) {
+            record.noteAbsent(copies.last().absent());
+            giveUp(notes.names(needed) + " did not answer: nothing is moved");
+            return;
+        }
         Optional<OwnerRoot> unread = departure.next(copies.last());
         if (unread.isPresent()) {
             read(unread.get());
@@ -413,6 +419,7 @@ final class ShardRing {
 
     private void giveUp(String why) throws JournalUnavailableException {
         tools.ends().lift(shard);
+        record.noteEqual(List.of()); // so that no owner goes by what an earlier ring found
         end(record.repair().endedUncertified(why));
     }
 

@@ -91,6 +91,13 @@ public record Gathering(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Where an owner is to go: those that come or go and do not answer, so that none can go. */
+    public List<NodeId> absentForMove() {
+        return owners.leaving().isEmpty()
+                ? List.of()
+                : absent().stream().filter(owner -> !owners.stays(owner)).toList();
+    }
+
     /** Owners whose root equals that of one of these. */
     public Set<NodeId> equalTo(Set<NodeId> some) {
         Set<ShardRoot> wanted =

@@ -16,6 +16,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RepairCoordinatorTest {
     /** Each of three owners lacks what the others have. */
@@ -606,5 +608,23 @@ class RepairCoordinatorTest {
         cluster.startJob(1, false);
         cluster.command(JobState.CANCELLED, "");
         assertThat(cluster.coordinator().begin(1).step()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void nothingIsSentForAMoveWhoseSourceOrTargetIsGivenUp(int dead) {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.write(0, 100, 1);
+        cluster.write(100, 200, 2);
+        cluster.coming = Set.of(new NodeId(3));
+        cluster.leaving = Set.of(new NodeId(1));
+        cluster.kill(dead);
+        cluster.startJob(2, false);
+
+        cluster.run();
+
+        assertThat(cluster.repair().note()).contains("data-" + dead + " did not answer");
+        assertThat(cluster.repair().hops()).noneMatch(HopReport::ran);
+        assertThat(cluster.repair().equal()).isEmpty();
     }
 }

@@ -45,13 +45,18 @@ final class GroupDecisions {
                                                                 : asked.getRetentionPolicy())));
         Set<NodeId> living = nodes(asked.getLivingList());
         GroupLengths lengths = GroupLengths.of(draft, policy, asked.getTimesList());
-        for (long time : asked.getTimesList()) {
+        boolean withEnds =
+                draft.image().rules() >= MetaRules.SAFE_MOVES
+                        && asked.getEndsCount() == asked.getTimesCount();
+        for (int i = 0; i < asked.getTimesCount(); i++) {
+            long time = asked.getTimes(i);
+            boolean given = withEnds && time < asked.getEnds(i);
             ensureGroup(
                     draft,
                     database.name(),
                     policy.name(),
                     time,
-                    lengths,
+                    given ? GroupLengths.until(asked.getEnds(i)) : lengths,
                     living,
                     Preference.FEWEST_SHARDS);
         }

@@ -12,10 +12,11 @@ import java.util.OptionalLong;
  * folder on every owner, and is looked at by each query and repair.
  *
  * @param now ns, by the clocks of a majority; empty if all groups are as long as the policy says
+ * @param end ns; of a group that is to have the range that it had where it comes from
  */
-record GroupLengths(OptionalLong now) {
+record GroupLengths(OptionalLong now, OptionalLong end) {
     /** As long as the policy says. */
-    static final GroupLengths USUAL = new GroupLengths(OptionalLong.empty());
+    static final GroupLengths USUAL = new GroupLengths(OptionalLong.empty(), OptionalLong.empty());
 
     /** So many new groups of the policy's length may come of one command. */
     static final int USUAL_MAX = 50;
@@ -43,11 +44,21 @@ record GroupLengths(OptionalLong now) {
                         .distinct()
                         .limit(USUAL_MAX + 1L)
                         .count();
-        return missing > USUAL_MAX ? new GroupLengths(draft.agreedNanos()) : USUAL;
+        return missing > USUAL_MAX
+                ? new GroupLengths(draft.agreedNanos(), OptionalLong.empty())
+                : USUAL;
+    }
+
+    /** From the time that is asked for to an end after it. */
+    static GroupLengths until(long end) {
+        return new GroupLengths(OptionalLong.empty(), OptionalLong.of(end));
     }
 
     /** The range of a group around a time, as if it had no neighbours. */
     TimeRange around(long time, RetentionPolicyInfo policy) {
+        if (end.isPresent()) {
+            return new TimeRange(time, end.getAsLong());
+        }
         long usual = policy.groupDuration();
         if (now.isPresent()) {
             TimeRange range = GroupBoundaries.around(time, LONG * usual);

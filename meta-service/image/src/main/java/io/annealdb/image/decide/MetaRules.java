@@ -51,8 +51,15 @@ public final class MetaRules {
     /** A user's grants on dropped databases go with the user. */
     public static final int DROPPED_GRANTS = 10;
 
+    /**
+     * An owner stays unless its last ring succeeds; a shard that a job has finished may be
+     * repaired; plans give nothing to full nodes, and may remove extra copies; history may bring
+     * the ranges of its groups.
+     */
+    public static final int SAFE_MOVES = 11;
+
     /** The newest that this program decides by. */
-    public static final int KNOWN = DROPPED_GRANTS;
+    public static final int KNOWN = SAFE_MOVES;
 
     private MetaRules() {}
 }

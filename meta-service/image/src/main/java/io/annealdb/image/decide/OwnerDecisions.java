@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * A write may have been acknowledged by the owner that goes since its digest was taken, and have
  * missed others. So it is one that counts for nothing while a last ring brings them what it has.
  *
- * <p>While an owner is filling or leaving, exactly one job that has not ended names the shard.
+ * <p>While an owner is filling or leaving, exactly one job holds the shard ({@link HeldByJobs}).
  */
 final class OwnerDecisions {
     private OwnerDecisions() {}
@@ -82,7 +82,7 @@ final class OwnerDecisions {
         List<MetaRecord.OwnersChanged> changes = new ArrayList<>();
         for (Relocation.Move move : moves) {
             ShardInfo shard = RepairDecisions.shardOf(draft.image(), move.shard().value()).shard();
-            changes.add(change(shard, Optional.of(move.to()), move.from()));
+            changes.add(change(shard, move.to(), move.from()));
         }
         RepairDecisions.startMoves(draft, changes, rate, seed, what);
     }
@@ -170,12 +170,9 @@ final class OwnerDecisions {
         }
         ShardInfo shard = known.get();
         boolean inTwoSteps = draft.image().rules() >= MetaRules.LAST_RING && !before.finished();
-        if (inTwoSteps
-                && !before.equal().isEmpty()
-                && shard.ownersThatAre(OwnerState.LEAVING).isEmpty()) {
+        if (inTwoSteps && isInLastRing(shard, before)) {
             if (ended.finished()) {
-                boolean stays =
-                        draft.image().rules() >= MetaRules.LAST_COPIES && isLastCopy(shard, ended);
+                boolean stays = mayHoldMore(draft.image().rules(), shard, ended);
                 draft.add(
                         new MetaRecord.OwnersChanged(
                                 shard.id(), stays ? leavingAgain(shard) : withoutFilling(shard)));
@@ -202,9 +199,15 @@ final class OwnerDecisions {
         }
     }
 
-    /** Whether the owner that is to go has answered the last ring, and none that stays. */
-    private static boolean isLastCopy(ShardInfo shard, ShardRepair ended) {
-        return ended.absent().containsAll(shard.ownersThatAre(OwnerState.SERVING))
+    /** Whether the owner that is to go has answered the last ring, which has not succeeded. */
+    private static boolean mayHoldMore(int rules, ShardInfo shard, ShardRepair ended) {
+        List<NodeId> staying = shard.ownersThatAre(OwnerState.SERVING);
+        if (rules >= MetaRules.SAFE_MOVES) {
+            return !ended.absent().containsAll(shard.ownersThatAre(OwnerState.FILLING))
+                    && staying.stream().noneMatch(ended.equal()::contains);
+        }
+        return rules >= MetaRules.LAST_COPIES
+                && ended.absent().containsAll(staying)
                 && !ended.absent().containsAll(shard.ownerNodes());
     }
 
@@ -232,6 +235,19 @@ final class OwnerDecisions {
                 .toList();
     }
 
+    /** Whether the owner that is filling is one that is to go. */
+    private static boolean isInLastRing(ShardInfo shard, ShardRepair repair) {
+        return !repair.finished()
+                && !repair.equal().isEmpty()
+                && shard.ownersThatAre(OwnerState.LEAVING).isEmpty();
+    }
+
+    private static List<Owner> allServing(ShardInfo shard) {
+        return shard.ownerNodes().stream()
+                .map(node -> new Owner(node, OwnerState.SERVING))
+                .toList();
+    }
+
     private static List<Owner> withoutFilling(ShardInfo shard) {
         return shard.owners().stream()
                 .filter(owner -> owner.state() != OwnerState.FILLING)
@@ -240,7 +256,8 @@ final class OwnerDecisions {
     }
 
     /**
-     * The job ends. Where owners were not made equal, they are what they were.
+     * The job ends. Where owners were not made equal, they are what they were; an owner whose last
+     * ring has not ended stays beside the new one.
      *
      * @return of how many shards
      */
@@ -249,8 +266,11 @@ final class OwnerDecisions {
         for (ShardRepair repair : job.shards()) {
             Optional<ShardInfo> shard = draft.image().shard(repair.shard()).map(ShardPlace::shard);
             if (shard.isPresent() && shard.get().changesOwners()) {
-                draft.add(
-                        new MetaRecord.OwnersChanged(repair.shard(), withoutFilling(shard.get())));
+                boolean stays =
+                        draft.image().rules() >= MetaRules.SAFE_MOVES
+                                && isInLastRing(shard.get(), repair);
+                List<Owner> owners = stays ? allServing(shard.get()) : withoutFilling(shard.get());
+                draft.add(new MetaRecord.OwnersChanged(repair.shard(), owners));
                 undone++;
             }
         }

@@ -56,15 +56,19 @@ public final class RelocationDecisions {
         if (!node.draining()) {
             draft.add(new MetaRecord.DataNodeRegistered(node.draining(true)));
         }
-        List<Move> moves =
+        Relocation plan =
                 new Relocation(
-                                GroupDecisions.loads(image),
-                                takers(draft.image(), living),
-                                copies(owned))
-                        .awayFrom(node.id(), successor);
+                        GroupDecisions.loads(image),
+                        takers(draft.image(), living),
+                        full(image, asked.getFullList()),
+                        copies(owned));
+        List<Move> moves = plan.awayFrom(node.id(), successor);
+        if (image.rules() >= MetaRules.SAFE_MOVES) {
+            moves = plan.removeExtra(Set.of(node.id()));
+        }
         if (moves.size() < owned.size()) {
             throw Refusal.because(
-                    "%d shards of %s have no other node to go to: each living one holds them already. Add a data node first, or take copies away with `anneal shard remove ID --from %s`."
+                    "%d shards of %s have no other node to go to: each living one holds them already, or refuses writes. Add a data node first, or take copies away with `anneal shard remove ID --from %s`."
                             .formatted(owned.size() - moves.size(), node.name(), node.name()));
         }
         String what =
@@ -82,7 +86,7 @@ public final class RelocationDecisions {
                             .filter(owner -> owner.state() == OwnerState.LEAVING)
                             .isPresent();
             if (leaves) {
-                RepairDecisions.cancelJobOn(draft, place.shard().id(), node.name() + " stays");
+                RepairDecisions.cancelJobsOn(draft, place.shard().id(), node.name() + " stays");
             }
         }
     }
@@ -106,23 +110,34 @@ public final class RelocationDecisions {
         if (RepairDecisions.isRepeated(draft, asked.getSeed())) {
             return;
         }
-        List<Move> moves = balance(draft.image(), nodes(asked.getLivingList()));
+        List<Move> moves = balance(draft.image(), asked);
         OwnerDecisions.moveAll(draft, moves, asked.getRate(), asked.getSeed(), "rebalance");
     }
 
     /**
      * The copies that {@code anneal rebalance} would move now. Shards of which an operator's job is
      * under way stay where they are.
-     *
-     * @param living data nodes that are not dead
      */
-    public static List<Move> balance(ClusterImage image, Set<NodeId> living) {
+    public static List<Move> balance(ClusterImage image, Rebalance asked) {
         List<ShardPlace> free =
                 image.shards().stream()
                         .filter(place -> !RepairDecisions.isRepaired(image, place.shard().id()))
                         .toList();
-        return new Relocation(GroupDecisions.loads(image), takers(image, living), copies(free))
-                .balance();
+        Set<NodeId> living = nodes(asked.getLivingList());
+        Relocation plan =
+                new Relocation(
+                        GroupDecisions.loads(image),
+                        takers(image, living),
+                        full(image, asked.getFullList()),
+                        copies(free));
+        if (asked.getRemoveExtra() && image.rules() >= MetaRules.SAFE_MOVES) {
+            plan.removeExtra(living);
+        }
+        return plan.balance();
+    }
+
+    private static Set<NodeId> full(ClusterImage image, List<Integer> ids) {
+        return image.rules() >= MetaRules.SAFE_MOVES ? nodes(ids) : Set.of();
     }
 
     private static Set<NodeId> takers(ClusterImage image, Set<NodeId> living) {

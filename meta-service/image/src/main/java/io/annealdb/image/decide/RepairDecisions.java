@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decisions about repair jobs. */
 final class RepairDecisions {
@@ -66,13 +67,17 @@ final class RepairDecisions {
                 asked.getKind() == RepairKindProto.BACKGROUND
                         ? free(image, asked)
                         : concerned(image, asked)) {
-            refuseIfRepaired(image, place.shard().id());
+            holder(image, place.shard().id()).ifPresent(job -> refuseFor(job, place.shard().id()));
             long roots = plannedRoots.getOrDefault(place.shard().id().value(), 0L);
             shards.add(plan(image, place.shard(), start, draw, roots));
         }
         refuseUnlessPlanned(shards, asked);
         long id = image.next().repair();
-        shards.forEach(shard -> takeOver(draft, shard.shard(), "r-" + id));
+        for (ShardRepair shard : shards) {
+            String why = wantedBy(shard.shard(), "r-" + id);
+            holder(draft.image(), shard.shard())
+                    .ifPresent(job -> end(draft, job, JobState.CANCELLED, why));
+        }
         create(draft, shards, asked);
     }
 
@@ -143,7 +148,7 @@ final class RepairDecisions {
                         .distinct()
                         .map(id -> image.shard(new ShardId(id)))
                         .flatMap(Optional::stream)
-                        .filter(place -> jobOn(image, place.shard().id()).isEmpty())
+                        .filter(place -> holder(image, place.shard().id()).isEmpty())
                         .limit(BACKGROUND_SHARDS_MAX)
                         .toList();
         if (free.isEmpty()) {
@@ -154,24 +159,32 @@ final class RepairDecisions {
 
     /** What the leader does of its own gives way to what an operator waits for. */
     static void takeOver(DecisionDraft draft, ShardId shard, String byJob) {
-        cancelJobOn(draft, shard, "shard " + shard + " is wanted by " + byJob);
+        cancelJobsOn(draft, shard, wantedBy(shard, byJob));
     }
 
-    static void cancelJobOn(DecisionDraft draft, ShardId shard, String why) {
-        jobOn(draft.image(), shard).ifPresent(job -> end(draft, job, JobState.CANCELLED, why));
+    private static String wantedBy(ShardId shard, String byJob) {
+        return "shard " + shard + " is wanted by " + byJob;
+    }
+
+    static void cancelJobsOn(DecisionDraft draft, ShardId shard, String why) {
+        for (RepairJob job : jobsOn(draft.image(), shard).toList()) {
+            end(draft, job, JobState.CANCELLED, why);
+        }
     }
 
     /** Whether a job of an operator is under way on a shard, or waits. */
     static boolean isRepaired(ClusterImage image, ShardId shard) {
-        return jobOn(image, shard)
-                .filter(job -> job.order().kind() == RepairKind.OPERATOR)
-                .isPresent();
+        return jobsOn(image, shard).anyMatch(job -> job.order().kind() == RepairKind.OPERATOR);
     }
 
-    private static Optional<RepairJob> jobOn(ClusterImage image, ShardId shard) {
+    /** Those that name a shard and have not ended. */
+    private static Stream<RepairJob> jobsOn(ClusterImage image, ShardId shard) {
         return image.repairs().stream()
-                .filter(job -> !job.state().ended() && job.shard(shard).isPresent())
-                .findFirst();
+                .filter(job -> !job.state().ended() && job.shard(shard).isPresent());
+    }
+
+    private static Optional<RepairJob> holder(ClusterImage image, ShardId shard) {
+        return jobsOn(image, shard).filter(job -> HeldByJobs.holds(image, job, shard)).findFirst();
     }
 
     private static Optional<NodeId> startNode(ClusterImage image, int id) {
@@ -241,22 +254,18 @@ final class RepairDecisions {
                                                 + ". `anneal shards` lists them."));
     }
 
+    /** A job puts owners back as it ends, so they change in no other while it names the shard. */
     static void refuseIfRepaired(ClusterImage image, ShardId shard) {
-        jobOn(image, shard)
-                .filter(job -> job.order().kind() == RepairKind.OPERATOR)
-                .ifPresent(
-                        job -> {
-                            throw Refusal.because(
-                                    "shard "
-                                            + shard
-                                            + " is part of "
-                                            + job.name()
-                                            + ", which is "
-                                            + lower(job.state())
-                                            + ". Wait for it, or end it with `anneal repair cancel "
-                                            + job.name()
-                                            + "`.");
-                        });
+        jobsOn(image, shard).forEach(job -> refuseFor(job, shard));
+    }
+
+    /** Only a job of an operator is a reason: one of the background gives way. */
+    private static void refuseFor(RepairJob job, ShardId shard) {
+        if (job.order().kind() == RepairKind.OPERATOR) {
+            throw Refusal.because(
+                    "shard %s is part of %s, which is %s. Wait for it, or end it with `anneal repair cancel %s`."
+                            .formatted(shard, job.name(), lower(job.state()), job.name()));
+        }
     }
 
     private static ShardRepair plan(

@@ -47,22 +47,26 @@ public final class Relocation {
      * A copy that changes its node.
      *
      * @param from empty: the shard gets one owner more
+     * @param to empty: one fewer
      */
-    public record Move(ShardId shard, Optional<NodeId> from, NodeId to) {}
+    public record Move(ShardId shard, Optional<NodeId> from, Optional<NodeId> to) {}
 
     private final Map<NodeId, Candidate> takers = new TreeMap<>();
     private final Map<NodeId, String> zones = new TreeMap<>();
     private final Map<NodeId, Integer> load = new TreeMap<>();
+    private final Set<NodeId> full;
     private final List<Copies> shards;
     private final Set<ShardId> planned = new HashSet<>();
     private final List<Move> moves = new ArrayList<>();
 
     /**
      * @param nodes all data nodes
-     * @param takers those that may get shards: they live, and are to stay
+     * @param takers those that live, and are to stay
+     * @param full those of them that may give shards, but get none
      * @param shards those that may move
      */
-    public Relocation(List<Candidate> nodes, Set<NodeId> takers, List<Copies> shards) {
+    public Relocation(
+            List<Candidate> nodes, Set<NodeId> takers, Set<NodeId> full, List<Copies> shards) {
         for (Candidate node : nodes) {
             zones.put(node.id(), node.zone());
             load.put(node.id(), node.shards());
@@ -70,7 +74,38 @@ public final class Relocation {
                 this.takers.put(node.id(), node);
             }
         }
+        this.full = Set.copyOf(full);
         this.shards = List.copyOf(shards);
+    }
+
+    /**
+     * Shards that have no move yet, and more owners than they want, lose one: in a zone that it
+     * shares, then the fullest.
+     *
+     * @param from the nodes that may lose copies
+     * @return all moves so far
+     */
+    public List<Move> removeExtra(Set<NodeId> from) {
+        for (Copies copies : unplanned()) {
+            List<NodeId> owners = copies.owners();
+            owners.stream()
+                    .filter(from::contains)
+                    .filter(
+                            owner ->
+                                    staying(without(owners, owner)) >= Math.max(1, copies.wanted()))
+                    .max(
+                            Comparator.comparing((NodeId owner) -> shared(owners, owner))
+                                    .thenComparing(full::contains)
+                                    .thenComparing(load::get)
+                                    .thenComparing(Comparator.naturalOrder()))
+                    .ifPresent(owner -> plan(copies, Optional.of(owner), Optional.empty()));
+        }
+        return List.copyOf(moves);
+    }
+
+    /** How many of these are to stay; none if one is not, since all that stay have to answer. */
+    private int staying(List<NodeId> owners) {
+        return takers.keySet().containsAll(owners) ? owners.size() : 0;
     }
 
     /**
@@ -145,8 +180,8 @@ public final class Relocation {
     private boolean evenOut(BiFunction<NodeId, NodeId, Iterator<Copies>> offers) {
         List<NodeId> byLoad =
                 takers.keySet().stream().sorted(Comparator.comparing(load::get)).toList();
-        for (int full = byLoad.size() - 1; full > 0; full--) {
-            NodeId giver = byLoad.get(full);
+        for (int at = byLoad.size() - 1; at > 0; at--) {
+            NodeId giver = byLoad.get(at);
             for (NodeId taker : byLoad) {
                 if (load.get(giver) - load.get(taker) < 2) {
                     break;
@@ -156,6 +191,7 @@ public final class Relocation {
                     List<NodeId> left = without(copies.owners(), giver);
                     if (!planned.contains(copies.shard())
                             && !left.contains(taker)
+                            && !full.contains(taker)
                             && shared(left, taker) <= shared(left, giver)) {
                         move(copies, Optional.of(giver), taker);
                         return true;
@@ -167,9 +203,13 @@ public final class Relocation {
     }
 
     private void move(Copies copies, Optional<NodeId> from, NodeId to) {
+        plan(copies, from, Optional.of(to));
+    }
+
+    private void plan(Copies copies, Optional<NodeId> from, Optional<NodeId> to) {
         planned.add(copies.shard());
         from.ifPresent(giver -> load.merge(giver, -1, Integer::sum));
-        load.merge(to, 1, Integer::sum);
+        to.ifPresent(taker -> load.merge(taker, 1, Integer::sum));
         moves.add(new Move(copies.shard(), from, to));
     }
 
@@ -177,6 +217,7 @@ public final class Relocation {
     private Optional<NodeId> bestFor(Collection<NodeId> others, Set<NodeId> except) {
         return takers.keySet().stream()
                 .filter(node -> !others.contains(node) && !except.contains(node))
+                .filter(node -> !full.contains(node))
                 .min(
                         Comparator.comparing((NodeId node) -> shared(others, node))
                                 .thenComparing(load::get)

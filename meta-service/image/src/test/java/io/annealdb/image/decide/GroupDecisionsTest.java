@@ -304,4 +304,16 @@ class GroupDecisionsTest {
         assertThat(cluster.image.shard(new ShardId(2))).isEmpty();
         assertThat(cluster.image.next().shard()).isEqualTo(5);
     }
+
+    @Test
+    void historyBringsTheRangesOfItsGroupsWhereTheyAreFree() {
+        cluster.run(Commands.raiseRules());
+        cluster.run(createDatabase("db"));
+        MetaCommand.Builder asked = ensureGroups("db", "", DAY, 0, DAY + HOUR);
+        asked.getEnsureGroupsBuilder().addEnds(2 * DAY).addEnds(3 * DAY).addEnds(9 * DAY);
+        cluster.run(asked);
+        assertThat(groups("db"))
+                .extracting(ShardGroupInfo::range)
+                .containsExactly(new TimeRange(0, DAY), new TimeRange(DAY, 2 * DAY));
+    }
 }

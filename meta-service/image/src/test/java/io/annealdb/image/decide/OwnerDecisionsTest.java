@@ -161,7 +161,8 @@ class OwnerDecisionsTest {
         cluster.run(record(1, job().shards().get(0).withEqual(all), 0));
         assertThat(owners()).isEqualTo("1 FILLING, 2 SERVING, 4 SERVING");
         List<NodeId> absent = all.stream().filter(node -> away.contains(node.toString())).toList();
-        ShardRepair last = job().shards().get(0).withAbsent(absent).withEqual(List.of());
+        List<NodeId> live = all.stream().filter(node -> !absent.contains(node)).toList();
+        ShardRepair last = job().shards().get(0).withAbsent(absent).withEqual(live);
 
         cluster.run(record(1, last.endedUncertified("did not answer"), 0));
         cluster.run(record(1, last.endedUncertified("did not answer"), 0));
@@ -315,13 +316,25 @@ class OwnerDecisionsTest {
     }
 
     @Test
-    void anOwnerThatCountsForNothingGoesAlsoIfItsJobIsCancelled() {
+    void anOwnerStaysIfItsLastRingIsCancelled() {
         cluster.run(raiseRules());
         cluster.run(move(1, 4));
         runs();
         cluster.run(equalSoFar(1, 2, 4));
         cluster.run(setState(1, RepairStateProto.CANCELLED));
-        assertThat(owners()).isEqualTo("2 SERVING, 4 SERVING");
+        assertThat(owners()).isEqualTo("1 SERVING, 2 SERVING, 4 SERVING");
+    }
+
+    @Test
+    void anOwnerStaysIfItsLastRingFailsThoughAllAnswer() {
+        cluster.run(raiseRules());
+        cluster.run(move(1, 4));
+        runs();
+        cluster.run(equalSoFar(1, 2, 4));
+        cluster.run(equal());
+        cluster.run(setState(1, RepairStateProto.DONE));
+        assertThat(owners()).isEqualTo("1 SERVING, 2 SERVING, 4 SERVING");
+        assertThat(job().state()).isEqualTo(JobState.FAILED);
     }
 
     private MetaCommand.Builder equalSoFar(int... nodes) {

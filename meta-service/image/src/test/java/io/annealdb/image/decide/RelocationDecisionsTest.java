@@ -10,14 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.Owner;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
+import io.annealdb.proto.AlterRetentionPolicy;
 import io.annealdb.proto.DrainNode;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.Rebalance;
 import io.annealdb.proto.RepairStateProto;
+import io.annealdb.proto.StartRepair;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.RepairJob;
+import io.annealdb.repair.job.ShardRepair;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,7 +148,7 @@ class RelocationDecisionsTest {
     void aNewNodeGetsItsShareAndTheDryRunSaysWhich() {
         cluster.run(register("data-4", "folder-4"));
         List<Integer> living = List.of(1, 2, 3, 4);
-        Set<NodeId> nodes = living.stream().map(NodeId::new).collect(Collectors.toSet());
+        Rebalance nodes = rebalance(living).getRebalance();
         assertThat(RelocationDecisions.balance(cluster.image, nodes)).hasSize(1);
         cluster.run(rebalance(living));
         assertThat(owners()).containsExactly("1 2", "1 3", "2 -3 +4");
@@ -153,5 +156,83 @@ class RelocationDecisionsTest {
                 .as("shards under way stay")
                 .isEmpty();
         assertThat(cluster.run(rebalance(living)).getRepairId()).isZero();
+    }
+
+    @Test
+    void aNodeThatRefusesWritesGetsNothingButMayGive() {
+        cluster.run(Commands.raiseRules());
+        cluster.run(register("data-4", "folder-4"));
+        MetaCommand.Builder toFull = rebalance(List.of(1, 2, 3, 4));
+        toFull.getRebalanceBuilder().addFull(4);
+        assertThat(cluster.run(toFull).getRepairId()).isZero();
+
+        Rebalance fromFull =
+                rebalance(List.of(1, 2, 3, 4)).getRebalanceBuilder().addFull(3).build();
+        assertThat(RelocationDecisions.balance(cluster.image, fromFull))
+                .extracting(move -> move.from().orElseThrow().value())
+                .containsExactly(3);
+
+        MetaCommand.Builder drain = drain(1, 0, List.of(1, 2, 3, 4));
+        drain.getDrainNodeBuilder().addFull(4);
+        cluster.run(drain);
+        assertThat(owners()).containsExactly("-1 2 +3", "-1 +2 3", "2 3");
+    }
+
+    private void wantOneCopy() {
+        cluster.run(Commands.raiseRules());
+        cluster.run(
+                MetaCommand.newBuilder()
+                        .setAlterRetentionPolicy(
+                                AlterRetentionPolicy.newBuilder()
+                                        .setDatabase("a")
+                                        .setPolicy(policy("autogen").setReplication(1))));
+    }
+
+    @Test
+    void extraCopiesGoOnlyOnRequest() {
+        wantOneCopy();
+        assertThat(cluster.run(rebalance(ALL)).getRepairId()).isZero();
+
+        MetaCommand.Builder trimming = rebalance(ALL);
+        trimming.getRebalanceBuilder().setRemoveExtra(true);
+        cluster.run(trimming);
+        assertThat(owners()).containsExactly("1 -2", "1 -3", "2 -3");
+    }
+
+    @Test
+    void noCopyIsExtraBesideOneOfADeadNode() {
+        wantOneCopy();
+        MetaCommand.Builder trimming = rebalance(List.of(1, 2));
+        trimming.getRebalanceBuilder().setRemoveExtra(true);
+        cluster.run(trimming);
+        assertThat(owners()).containsExactly("1 -2", "1 3", "2 3");
+    }
+
+    @Test
+    void aDrainRemovesAnExtraCopyThatHasNowhereToGo() {
+        wantOneCopy();
+        cluster.run(drain(1, 0, List.of(1, 2)));
+        assertThat(owners()).containsExactly("-1 2", "-1 +2 3", "2 3");
+    }
+
+    @Test
+    void aShardThatHasMovedMayBeRepairedWhileOthersMove() {
+        cluster.run(Commands.raiseRules());
+        cluster.run(drain(1, 0, ALL));
+        cluster.run(setState(1, RepairStateProto.RUNNING));
+        ShardRepair first = cluster.image.repair(1).orElseThrow().shards().get(0);
+        List<NodeId> all = ALL.stream().map(NodeId::new).toList();
+        cluster.run(Commands.record(1, first.withEqual(all).certified(0, ""), 0));
+
+        assertThat(HeldByJobs.shards(cluster.image)).containsExactly(new ShardId(2));
+        assertThat(cluster.error(repair(2))).contains("part of r-1");
+        assertThat(cluster.run(repair(1)).getRepairId()).isEqualTo(2);
+        assertThat(cluster.image.repair(1).orElseThrow().state()).isEqualTo(JobState.RUNNING);
+        assertThat(cluster.error(repair(1))).contains("part of r-2");
+    }
+
+    private MetaCommand.Builder repair(long shard) {
+        return MetaCommand.newBuilder()
+                .setStartRepair(StartRepair.newBuilder().setShardId(shard).setSeed(++seed));
     }
 }

@@ -50,7 +50,7 @@ class RelocationTest {
             }
             Set<NodeId> takers = new HashSet<>(nodes());
             notTaking.forEach(node -> takers.remove(new NodeId(node)));
-            return new Relocation(candidates, takers, shards);
+            return new Relocation(candidates, takers, Set.of(), shards);
         }
 
         Scene after(List<Move> moves) {
@@ -60,8 +60,8 @@ class RelocationTest {
                 List<Integer> now = new ArrayList<>(next.get(at));
                 move.from()
                         .ifPresent(from -> assertThat(now.remove((Object) from.value())).isTrue());
-                assertThat(now).doesNotContain(move.to().value());
-                now.add(move.to().value());
+                assertThat(now).doesNotContain(move.to().orElseThrow().value());
+                now.add(move.to().orElseThrow().value());
                 next.set(at, now);
             }
             return new Scene(zones, next, wanted);
@@ -93,7 +93,7 @@ class RelocationTest {
                                         .formatted(
                                                 move.shard(),
                                                 move.from().map(NodeId::toString).orElse(""),
-                                                move.to()))
+                                                move.to().orElseThrow()))
                 .collect(Collectors.joining(", "));
     }
 

@@ -85,6 +85,14 @@ public final class LivenessTable {
                 .toList();
     }
 
+    /** The ids of living nodes that say that they refuse writes. */
+    public List<Integer> full(ClusterImage image) {
+        return living(image).stream()
+                .filter(node -> lastRequest(node).getRefusesWrites())
+                .map(NodeId::value)
+                .toList();
+    }
+
     /**
      * The first choice for new shards.
      *
@@ -131,6 +139,7 @@ public final class LivenessTable {
         return NodeLivenessProto.newBuilder()
                 .setNodeId(node.value())
                 .setState(stateOf(node).text())
+                .setRefusesWrites(lastRequest(node).getRefusesWrites())
                 .setHintBytes(
                         last.getHintsList().stream().mapToLong(HintQueueProto::getBytes).sum())
                 .setDebts(last.getDebtsCount())

@@ -203,10 +203,12 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
         if (out.hasDrainNode()) {
             liveness.living(log.image())
                     .forEach(node -> out.getDrainNodeBuilder().addLiving(node.value()));
+            out.getDrainNodeBuilder().addAllFull(liveness.full(log.image()));
         }
         if (out.hasRebalance()) {
             liveness.living(log.image())
                     .forEach(node -> out.getRebalanceBuilder().addLiving(node.value()));
+            out.getRebalanceBuilder().addAllFull(liveness.full(log.image()));
         }
         if (out.hasCutGroups()) {
             out.getCutGroupsBuilder().addAllLiving(liveness.forNewShards(log.image(), List.of()));

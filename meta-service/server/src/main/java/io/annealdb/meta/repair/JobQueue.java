@@ -3,7 +3,6 @@ package io.annealdb.meta.repair;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.RepairKind;
-import io.annealdb.repair.job.ShardRepair;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,7 +26,8 @@ record JobQueue(int operatorsMax, int backgroundMax) {
      * @param running those that have a thread, whatever the image says of them by now
      */
     List<RepairJob> startable(List<RepairJob> jobs, Collection<RepairJob> running) {
-        List<RepairJob> busy = new ArrayList<>(running);
+        List<RepairJob> busy = new ArrayList<>();
+        running.forEach(job -> busy.add(asItStands(job, jobs)));
         List<RepairJob> startable = new ArrayList<>();
         jobs.stream()
                 .filter(JobQueue::wantsToRun)
@@ -51,9 +51,18 @@ record JobQueue(int operatorsMax, int backgroundMax) {
         return taken < (kind == RepairKind.OPERATOR ? operatorsMax : backgroundMax);
     }
 
+    /** With the shards that it has finished since its start, if it is to go on. */
+    private static RepairJob asItStands(RepairJob started, List<RepairJob> jobs) {
+        return jobs.stream()
+                .filter(job -> job.id() == started.id() && wantsToRun(job))
+                .findFirst()
+                .orElse(started);
+    }
+
     private static boolean meet(RepairJob one, RepairJob other) {
         return one.shards().stream()
-                .map(ShardRepair::shard)
-                .anyMatch(shard -> other.shard(shard).isPresent());
+                .filter(repair -> !repair.finished())
+                .flatMap(repair -> other.shard(repair.shard()).stream())
+                .anyMatch(repair -> !repair.finished());
     }
 }

@@ -2,6 +2,7 @@ package io.annealdb.meta.repair;
 
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.image.decide.HeldByJobs;
 import io.annealdb.image.repair.RepairConfig;
 import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.points.NodeId;
@@ -15,7 +16,6 @@ import io.annealdb.repair.antientropy.AntiEntropySettings;
 import io.annealdb.repair.antientropy.ClusterWatch;
 import io.annealdb.repair.antientropy.ShardFacts;
 import io.annealdb.repair.job.RepairKind;
-import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
@@ -60,12 +60,7 @@ public final class LeaderWatch implements ClusterWatch {
         ClusterImage now = image.get();
         Set<NodeId> living = new HashSet<>(liveness.living(now));
         Trouble trouble = Trouble.of(liveness.queues(now), living);
-        Set<ShardId> busy =
-                now.repairs().stream()
-                        .filter(job -> !job.state().ended())
-                        .flatMap(job -> job.shards().stream())
-                        .map(ShardRepair::shard)
-                        .collect(Collectors.toSet());
+        Set<ShardId> busy = HeldByJobs.shards(now);
         return now.shards().stream()
                 .map(place -> facts(now, place, living, trouble, busy))
                 .toList();

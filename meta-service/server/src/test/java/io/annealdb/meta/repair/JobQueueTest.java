@@ -85,4 +85,14 @@ class JobQueueTest {
                                         .toList()))
                 .containsExactly(1L, 2L); // queued, and running without a thread: a new leader
     }
+
+    @Test
+    void aShardThatARunningJobHasFinishedIsFree() {
+        RepairJob started = job(1, RepairKind.OPERATOR, JobState.RUNNING, 7, 8);
+        RepairJobProto.Builder later = RepairCodec.encode(started).toBuilder();
+        later.setShards(0, RepairCodec.encode(started.shards().get(0).certified(0, "")));
+        List<RepairJob> jobs =
+                List.of(RepairCodec.decode(later.build()), operator(2, 8), operator(3, 7));
+        assertThat(startable(jobs, started)).containsExactly(3L);
+    }
 }

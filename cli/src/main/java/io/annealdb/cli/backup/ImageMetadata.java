@@ -4,6 +4,7 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ContinuousQueryInfo;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.RetentionPolicyInfo;
+import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.SubscriptionInfo;
 import io.annealdb.image.account.UserInfo;
 import io.annealdb.proto.influx.InfluxContinuousQuery;
@@ -11,6 +12,7 @@ import io.annealdb.proto.influx.InfluxDatabase;
 import io.annealdb.proto.influx.InfluxMetaData;
 import io.annealdb.proto.influx.InfluxPolicy;
 import io.annealdb.proto.influx.InfluxPrivilege;
+import io.annealdb.proto.influx.InfluxShardGroup;
 import io.annealdb.proto.influx.InfluxSubscription;
 import io.annealdb.proto.influx.InfluxUser;
 
@@ -47,6 +49,13 @@ final class ImageMetadata {
                         .setDuration(policy.duration())
                         .setShardGroupDuration(policy.groupDuration())
                         .setReplicaN(policy.replication());
+        for (ShardGroupInfo group : policy.groups()) {
+            InfluxShardGroup.Builder of =
+                    out.addShardGroupsBuilder()
+                            .setStartTime(group.range().start())
+                            .setEndTime(group.writtenTo());
+            group.shards().forEach(shard -> of.addShardsBuilder().setId(shard.id().value()));
+        }
         for (SubscriptionInfo subscription : image.subscriptions()) {
             if (subscription.database().equals(database.name())
                     && subscription.policy().equals(policy.name())) {

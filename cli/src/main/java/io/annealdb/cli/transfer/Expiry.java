@@ -1,8 +1,10 @@
 package io.annealdb.cli.transfer;
 
+import io.annealdb.image.ClusterImage;
 import io.annealdb.proto.influx.InfluxMetaData;
 import io.annealdb.transfer.lines.Tally;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,23 +16,32 @@ final class Expiry {
     private final Map<String, Long> durations = new HashMap<>();
     private final long nowMillis;
 
+    /** By the policies of a source. */
     Expiry(Optional<InfluxMetaData> meta, long nowMillis) {
         this.nowMillis = nowMillis;
-        meta.ifPresent(
-                all ->
-                        all.getDatabasesList()
-                                .forEach(
-                                        database ->
-                                                database.getRetentionPoliciesList()
-                                                        .forEach(
-                                                                policy ->
-                                                                        durations.put(
-                                                                                database.getName()
-                                                                                        + "."
-                                                                                        + policy
-                                                                                                .getName(),
-                                                                                policy
-                                                                                        .getDuration()))));
+        for (var database : meta.map(InfluxMetaData::getDatabasesList).orElse(List.of())) {
+            for (var policy : database.getRetentionPoliciesList()) {
+                durations.put(database.getName() + "." + policy.getName(), policy.getDuration());
+            }
+        }
+    }
+
+    /** By the policies of the cluster. */
+    Expiry(ClusterImage image, long nowMillis) {
+        this.nowMillis = nowMillis;
+        for (var database : image.databases()) {
+            for (var policy : database.policies()) {
+                durations.put(database.name() + "." + policy.name(), policy.duration());
+            }
+            database.policy("")
+                    .ifPresent(usual -> durations.put(database.name() + ".", usual.duration()));
+        }
+    }
+
+    /** Whether a day, by its number, begins before the oldest point that its policy takes. */
+    boolean touches(Tally.Name name, long day) {
+        long duration = durations.getOrDefault(name.database() + "." + name.policy(), 0L);
+        return duration != 0 && day <= Math.floorDiv(nowMillis * MILLI - duration, Tally.DAY);
     }
 
     /** Says how many days of a measurement will not be taken; empty if all will. */

@@ -90,6 +90,9 @@ public final class HistoryImport {
         if (!plan.withPoints()) {
             return Reports.ofMetadata(metadata.map(MetadataCopy::notes).orElse(List.of()));
         }
+        Set<Long> numbers =
+                shards.stream().map(History.StoredShard::number).collect(Collectors.toSet());
+        source.meta().ifPresent(of -> GroupCopy.make(of, plan::wants, numbers, plan.meta()));
         ImportState state = ImportState.open(plan.state());
         shards.forEach(shard -> state.check(shard.number(), shard.bytes()));
         damaged = state.damaged();
@@ -99,8 +102,10 @@ public final class HistoryImport {
             metadata.get().rest();
             notes.addAll(metadata.get().notes());
         }
+        Expiry expiry = new Expiry(plan.meta().image(), System.currentTimeMillis());
         ImportReport report =
-                Reports.of(state.tally(), new Comparison(statements), damaged, refused, notes);
+                Reports.of(
+                        state.tally(), new Comparison(statements), expiry, damaged, refused, notes);
         state.forget();
         return report;
     }

@@ -241,8 +241,16 @@ final class LineSender implements PointSink, Closeable {
         return lines.toByteArray();
     }
 
+    /** Whether lines were refused since their policy keeps nothing so old. */
+    static boolean isOfExpiry(String refusal) {
+        return refusal.contains("points beyond retention policy");
+    }
+
     private synchronized void refused(String why) {
-        if (refusals.size() < REFUSALS_MAX && !refusals.contains(why)) {
+        boolean known =
+                refusals.contains(why)
+                        || isOfExpiry(why) && refusals.stream().anyMatch(LineSender::isOfExpiry);
+        if (refusals.size() < REFUSALS_MAX && !known) {
             refusals.add(why);
         }
     }

@@ -70,6 +70,7 @@ public final class LinesImport {
                 Reports.of(
                         state.tally(),
                         new Comparison(statements),
+                        new Expiry(plan.meta().image(), System.currentTimeMillis()),
                         bad,
                         refused,
                         List.copyOf(notes));

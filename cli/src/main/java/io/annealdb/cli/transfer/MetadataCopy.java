@@ -81,18 +81,29 @@ final class MetadataCopy {
 
     void databases() throws IOException {
         for (InfluxDatabase database : wanted()) {
-            String name = Quoted.name(database.getName());
-            String first = database.getDefaultRetentionPolicy();
             boolean known = meta.image().database(database.getName()).isPresent();
             statements.run(
                     "CREATE DATABASE "
-                            + name
-                            + (known || first.isEmpty() ? "" : " WITH NAME " + Quoted.name(first)));
-            int least = replication > 0 ? replication : replicationOf(database.getName());
+                            + Quoted.name(database.getName())
+                            + (known ? "" : withDefaultPolicy(database)));
+            int least = replicationOf(database.getName());
             for (InfluxPolicy policy : database.getRetentionPoliciesList()) {
-                make(database, policy, Math.max(least, policy.getReplicaN()), !known);
+                int copies = replication > 0 ? replication : Math.max(least, policy.getReplicaN());
+                make(database, policy, copies, !known);
             }
         }
+    }
+
+    /** With its lengths at once: agents may write as soon as the database is there. */
+    private static String withDefaultPolicy(InfluxDatabase database) {
+        String name = database.getDefaultRetentionPolicy();
+        String lengths =
+                database.getRetentionPoliciesList().stream()
+                        .filter(policy -> policy.getName().equals(name))
+                        .map(MetadataCopy::lengths)
+                        .findFirst()
+                        .orElse("");
+        return name.isEmpty() ? "" : " WITH" + lengths + " NAME " + Quoted.name(name);
     }
 
     /** Of its first policy: in a new database the cluster's own. */
@@ -115,7 +126,7 @@ final class MetadataCopy {
         var known = image.database(database.getName()).flatMap(of -> of.policy(policy.getName()));
         if (known.isPresent()) {
             boolean untouched = known.get().groups().isEmpty();
-            if (untouched) {
+            if (isNew || untouched && !keepsLonger(known.get().duration(), policy.getDuration())) {
                 statements.run(
                         "ALTER RETENTION POLICY"
                                 + on
@@ -141,6 +152,11 @@ final class MetadataCopy {
                         + copies
                         + shardLength(policy)
                         + asDefault(byDefault));
+    }
+
+    /** Such a policy is how an operator gets back points that the source's would drop. */
+    private static boolean keepsLonger(long duration, long than) {
+        return than != 0 && (duration == 0 || duration > than);
     }
 
     private static String lengths(InfluxPolicy policy) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Makes the report of an import. */
@@ -35,11 +36,20 @@ final class Reports {
     static ImportReport of(
             Tally tally,
             Comparison comparison,
+            Expiry expiry,
             Collection<String> damaged,
             List<String> refused,
             List<String> notes)
             throws IOException {
-        List<Comparison.Difference> differences = comparison.of(tally);
+        List<Comparison.Difference> differences = new ArrayList<>(comparison.of(tally));
+        List<String> refusals = new ArrayList<>(refused);
+        List<String> all = new ArrayList<>(notes);
+        if (isSomethingKept(tally, expiry) && refusals.removeIf(LineSender::isOfExpiry)) {
+            differences.removeIf(each -> expiry.touches(each.name(), each.day().toEpochDay()));
+            all.add(
+                    "points that are older than their policy keeps them are left out; to get"
+                            + " them, give it a longer duration and run this again");
+        }
         List<Comparison.Difference> less =
                 differences.stream()
                         .filter(each -> each.here().values() <= each.there().values())
@@ -49,10 +59,22 @@ final class Reports {
                 comparison.measurements(),
                 tally.values(),
                 List.copyOf(damaged),
-                refused,
+                refusals,
                 less.stream().limit(ImportReport.DAYS_MAX).map(ImportReport.Day::of).toList(),
                 less.size(),
                 differences.size() - less.size(),
-                notes);
+                all);
+    }
+
+    /** Where all has expired, nobody may take that for a success. */
+    private static boolean isSomethingKept(Tally tally, Expiry expiry) {
+        AtomicBoolean kept = new AtomicBoolean();
+        tally.forEach(
+                (name, days) -> {
+                    if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
+                        kept.set(true);
+                    }
+                });
+        return kept.get();
     }
 }

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -84,6 +85,7 @@ class HistoryMovesIT {
             assertThat(cluster.query(1, "plant", COUNT).body()).isEqualTo(before);
 
             partsAreNotTakenForOneAnother(cluster, state);
+            policiesThatHaveChangedComeBack(cluster, state);
 
             cluster.must("restore", BACKUP_1, "--state", state);
             assertThat(cluster.query(1, "old", "SELECT * FROM m").body())
@@ -131,6 +133,32 @@ class HistoryMovesIT {
         assertThat(cluster.query(1, "early", "SELECT v FROM /.*/").body())
                 .contains("[[1,1]]", "#no line");
         assertThat(cluster.query(1, "early", "SHOW RETENTION POLICIES").body()).contains(",3,true");
+    }
+
+    private void policiesThatHaveChangedComeBack(DevCluster cluster, String state) {
+        String store = dir.resolve("changed").toString();
+        long day = Duration.ofDays(1).toNanos();
+        long now = System.currentTimeMillis() * 1_000_000;
+        cluster.query(1, "", "CREATE DATABASE was WITH DURATION 60d SHARD DURATION 1d NAME p");
+        StringBuilder lines = new StringBuilder("old v=1 " + (now - 30 * day - 1));
+        for (int ago = 0; ago < 3; ago++) {
+            lines.append("\nm v=1").append(ago == 1 ? "i " : " ").append(now - ago * day);
+        }
+        cluster.mustWrite(1, "was", "all", lines.toString());
+        cluster.query(1, "", "ALTER RETENTION POLICY p ON was DURATION 30d SHARD DURATION 7d");
+        cluster.must("backup", store, "--db", "was");
+
+        assertThat(
+                        cluster.must("restore", store, "--db", "was", "--as", "a", "--state", state)
+                                .out())
+                .contains("older than their policy keeps them");
+        assertThat(cluster.query(1, "a", "SELECT count(v) FROM m").body()).contains(",3]]");
+        assertThat(cluster.query(1, "a", "SHOW RETENTION POLICIES").body())
+                .contains("720h0m0s", "168h0m0s");
+
+        cluster.query(1, "", "CREATE DATABASE b WITH DURATION INF NAME p");
+        cluster.must("restore", store, "--db", "was", "--as", "b", "--state", state);
+        assertThat(cluster.query(1, "b", "SELECT count(v) FROM old").body()).contains(",1]]");
     }
 
     private static void breakOneFile(Path folder) throws IOException {

@@ -2,6 +2,7 @@ package io.annealdb.repair.coordinator;
 
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.owner.HopFailedException;
 import io.annealdb.repair.owner.OwnerRoot;
@@ -9,6 +10,7 @@ import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.roots.Gathering;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -44,14 +46,18 @@ final class DepartureCheck {
             return Optional.empty();
         }
         return gathering.roots().values().stream()
-                .filter(root -> root.whole() && owners.stays(root.owner()))
+                .filter(root -> owners.stays(root.owner()))
+                .filter(
+                        root ->
+                                root.whole()
+                                        || root.health() == ReplicaHealth.DAMAGED && !root.failed())
                 .filter(root -> !read.contains(root.owner()))
-                .findFirst();
+                .max(Comparator.comparing(OwnerRoot::whole)); // the first of the best
     }
 
     void read(OwnerRoot copy) throws OwnerUnavailableException, HopFailedException {
         Duration reading = Duration.ofSeconds(copy.bytes() / BYTES_PER_SECOND_MIN);
-        sound =
+        boolean unbroken =
                 tools.owners()
                         .verify(
                                 copy.owner(),
@@ -61,7 +67,8 @@ final class DepartureCheck {
                                         tools.journal().currentState(tools.jobId())
                                                 != JobState.RUNNING);
         read.add(copy.owner());
-        if (!sound) {
+        sound = unbroken && copy.whole();
+        if (!unbroken) {
             log.warn(
                     "shard {}: node {} holds broken blocks; they are healed before an owner goes",
                     shard,

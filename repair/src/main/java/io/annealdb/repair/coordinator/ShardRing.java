@@ -80,6 +80,8 @@ final class ShardRing {
         this.departure = new DepartureCheck(tools, shard);
         this.copies = new KnownCopies(tools, shard);
         this.record = new RingRecord(tools, repair);
+        // The hops on record may all be of the ring before the owner stepped back.
+        this.steppedBack = !repair.equal().isEmpty();
     }
 
     boolean ended() {
@@ -90,7 +92,7 @@ final class ShardRing {
         Optional<OwnerSet> current = tools.shards().ownersOf(shard);
         if (current.isEmpty()) {
             tools.ends().lift(shard);
-            end(record.repair().certified(0, "the shard was dropped meanwhile"));
+            end(record.repair().certified(0, ShardRepair.DROPPED));
         } else if (stage == Stage.GATHERING) {
             begin(job, current.get());
         } else if (!current.get().equals(copies.last().owners())) {

@@ -33,6 +33,9 @@ public record ShardRepair(
         List<NodeId> equal,
         String note,
         long plannedRoots) {
+    /** The note of one that counts as certified since there was nothing left to compare. */
+    public static final String DROPPED = "the shard was dropped meanwhile";
+
     public ShardRepair {
         hops = List.copyOf(hops);
         absent = absent.stream().sorted().toList();
@@ -50,6 +53,11 @@ public record ShardRepair(
             ShardId shard, Optional<NodeId> start, List<HopReport> hops, long plannedRoots) {
         return new ShardRepair(
                 shard, start, hops, false, 0, false, List.of(), List.of(), "", plannedRoots);
+    }
+
+    /** Whether all owners were compared, and found equal. */
+    public boolean provedEqual() {
+        return certified && !note.contains(DROPPED);
     }
 
     /** Whether the last ring was gone to its end, whatever the roots were then. */

@@ -10,9 +10,11 @@ import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.RepairJob;
+import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.repair.owner.RingEnded;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -626,5 +628,47 @@ class RepairCoordinatorTest {
         assertThat(cluster.repair().note()).contains("data-" + dead + " did not answer");
         assertThat(cluster.repair().hops()).noneMatch(HopReport::ran);
         assertThat(cluster.repair().equal()).isEmpty();
+    }
+
+    @Test
+    void aDamagedCopyThatStaysIsReadTooBeforeAnOwnerGoes() {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.write(0, 100, 1, 2);
+        cluster.leaving = Set.of(new NodeId(1));
+        cluster.copy(2).become(ReplicaHealth.DAMAGED);
+        cluster.rotten.add(2);
+        cluster.startJob(1, false);
+        cluster.run();
+        assertThat(cluster.script).contains("verify 2 broken");
+        assertThat(cluster.copy(2).visible()).hasSize(100);
+    }
+
+    @Test
+    void aNewLeaderDoesNotTakeTheFirstRingForTheLast() throws Exception {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.write(0, 100, 1);
+        cluster.startJob(1, false);
+        cluster.run();
+        ShardRepair first = cluster.repair();
+        cluster.coming = Set.of(new NodeId(1));
+        cluster.write(100, 101, 1);
+        cluster.startJob(1, false);
+        ShardRepair steppedBack = cluster.repair().withHops(first.hops()).withEqual(first.equal());
+        cluster.record(1, List.of(steppedBack), 0);
+        cluster.script.clear();
+
+        cluster.run();
+
+        assertThat(cluster.repair().hops()).hasSize(2 * first.hops().size());
+        assertThat(cluster.script).first().isEqualTo("hop 1→2 sent 1");
+    }
+
+    @Test
+    void aShardThatWasDroppedProvesNothing() {
+        TestCluster cluster = threeThatDiffer();
+        cluster.startJob(1, false);
+        cluster.drop();
+        assertThat(cluster.run().certified()).isTrue();
+        assertThat(cluster.repair().provedEqual()).isFalse();
     }
 }

@@ -35,7 +35,7 @@ public final class DebtPayments {
             for (RepairJob job : image.repairs()) {
                 debts.pay(
                         job.shards().stream()
-                                .filter(ShardRepair::certified)
+                                .filter(ShardRepair::provedEqual)
                                 .map(ShardRepair::shard)
                                 .filter(owed::contains)
                                 .toList(),

@@ -74,15 +74,18 @@ final class MetaRecoverCommand implements Callable<Integer> {
             Optional<Held> newest =
                     file.isPresent() ? Optional.of(read(file.get())) : newest(search, now);
             if (newest.isPresent()) {
-                requirePasswords(newest.get().image());
+                ClusterImage held = newest.get().image();
+                requirePasswords(held);
+                if (file.isPresent() || !search.silent().isEmpty()) {
+                    held = RecoveryDecisions.withoutCertificates(held);
+                }
                 connection
                         .meta()
                         .execute(
                                 MetaCommand.newBuilder()
                                         .setRecoverCluster(
                                                 RecoveryDecisions.command(
-                                                        newest.get().image(),
-                                                        context.random().nextLong() | 1)));
+                                                        held, context.random().nextLong() | 1)));
             }
             RecoveredReport report =
                     RecoveredReport.of(

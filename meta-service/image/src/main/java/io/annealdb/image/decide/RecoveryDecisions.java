@@ -23,6 +23,14 @@ public final class RecoveryDecisions {
     private RecoveryDecisions() {}
 
     /**
+     * For an image that may be older than what some data node knows. A node that has got a shard
+     * since would else remove its copy, perhaps the only one, by the former owners' certificate.
+     */
+    public static ClusterImage withoutCertificates(ClusterImage image) {
+        return ClusterImage.fromProto(image.toProto().toBuilder().clearCertificates().build());
+    }
+
+    /**
      * The command that makes an image the cluster's. That of a very large one is without
      * certificates and ended jobs: background repair certifies anew.
      */

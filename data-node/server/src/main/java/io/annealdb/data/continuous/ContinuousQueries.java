@@ -62,6 +62,9 @@ public final class ContinuousQueries implements Closeable {
     /** After a run that may succeed another time. */
     private static final Duration REST = Duration.ofSeconds(10);
 
+    /** For a repair to pay a debt; one that waits for a dead node must not stop all rollups. */
+    private static final Duration DEBT_WAIT = Duration.ofMinutes(5);
+
     private final ContinuousSettings settings;
     private final NodeId self;
     private final ClusterView cluster;
@@ -76,6 +79,9 @@ public final class ContinuousQueries implements Closeable {
 
     private final Map<Long, ContinuousQuery> parsed = new HashMap<>();
     private final Map<Long, Instant> resting = new HashMap<>();
+
+    /** Since when all runs of a query have read a copy with a debt. */
+    private final Map<Long, Instant> owedSince = new HashMap<>();
 
     /** Queries of which a run was too much: they go on in short steps until nothing is due. */
     private final Set<Long> inShortSteps = new HashSet<>();
@@ -158,6 +164,7 @@ public final class ContinuousQueries implements Closeable {
         Set<Long> ids = queries.stream().map(ContinuousQueryInfo::id).collect(Collectors.toSet());
         parsed.keySet().retainAll(ids);
         resting.keySet().retainAll(ids);
+        owedSince.keySet().retainAll(ids);
         inShortSteps.retainAll(ids);
         List<Due> due = new ArrayList<>();
         for (ContinuousQueryInfo query : inTurn(queries)) {
@@ -312,7 +319,7 @@ public final class ContinuousQueries implements Closeable {
             QueryRequest request = new QueryRequest(database, "", ReadMode.CLUSTER, false);
             try (StatementAnswer answer = statements.execute(select, request, query)) {
                 long points = written(answer);
-                over = answer.incomplete().isEmpty();
+                over = isGoodEnough(info, answer);
                 (over ? done : failed).inc();
                 if (!over) {
                     LOG.warn("{} runs again: {}", named(info, database), answer.warnings());
@@ -352,6 +359,16 @@ public final class ContinuousQueries implements Closeable {
             resting.put(info.id(), steady.instant().plus(REST));
         }
         return over;
+    }
+
+    private boolean isGoodEnough(ContinuousQueryInfo query, StatementAnswer answer) {
+        if (answer.incomplete().isEmpty()) {
+            owedSince.remove(query.id());
+            return true;
+        }
+        Instant now = steady.instant();
+        return answer.missesOnlyDebts()
+                && owedSince.computeIfAbsent(query.id(), id -> now).plus(DEBT_WAIT).isBefore(now);
     }
 
     private static String named(ContinuousQueryInfo query, String database) {

@@ -29,8 +29,8 @@ public interface ClusterView {
     }
 
     /**
-     * Whether meta is away, and a time that has come, up to {@code maxTime} in ns, lies after all
-     * groups of a policy that this node knows.
+     * Whether meta is away, and this node knows no group of a policy for the present, or for {@code
+     * maxTime} in ns if that is earlier.
      */
     default boolean mayMissGroups(RetentionPolicyInfo policy, long maxTime) {
         return false;

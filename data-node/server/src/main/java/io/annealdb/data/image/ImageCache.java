@@ -287,7 +287,7 @@ public final class ImageCache implements ClusterView, Closeable {
             return false;
         }
         long last = Math.min(maxTime, TimeUnit.MILLISECONDS.toNanos(clock.millis()));
-        return policy.groups().stream().allMatch(group -> group.range().end() <= last);
+        return policy.groupAt(last).isEmpty();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
+import io.annealdb.repair.job.ShardCertificate;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,6 +44,18 @@ public final class PeerWatch implements Closeable {
         long atMillis;
     }
 
+    /**
+     * @param then the image as the peer named them: a later certificate has paid a debt
+     */
+    private record Debts(Set<OwedCopy> copies, ClusterImage then) {
+        boolean has(ShardId shard, NodeId owner, ClusterImage now) {
+            return copies.contains(new OwedCopy(shard, owner))
+                    && now.certificate(shard)
+                            .map(ShardCertificate::at)
+                            .equals(then.certificate(shard).map(ShardCertificate::at));
+        }
+    }
+
     private final NodeId self;
     private final Supplier<ClusterImage> image;
     private final Peers peers;
@@ -58,7 +71,7 @@ public final class PeerWatch implements Closeable {
     private final Map<ShardId, Long> filled = new HashMap<>();
 
     /** What each peer has named last, if anything; it stays while the peer is away. */
-    private final Map<NodeId, Set<OwedCopy>> debts = new ConcurrentHashMap<>();
+    private final Map<NodeId, Debts> debts = new ConcurrentHashMap<>();
 
     private Optional<Scheduler.Task> ticking = Optional.empty();
 
@@ -157,8 +170,7 @@ public final class PeerWatch implements Closeable {
     /** Whether a peer has a debt for a copy, as of some seconds ago. */
     public boolean isOwed(ShardId shard, NodeId owner) {
         return !debts.isEmpty()
-                && debts.values().stream()
-                        .anyMatch(owed -> owed.contains(new OwedCopy(shard, owner)));
+                && debts.values().stream().anyMatch(owed -> owed.has(shard, owner, image.get()));
     }
 
     private CompletableFuture<Void> ask(NodeId node) {
@@ -181,7 +193,9 @@ public final class PeerWatch implements Closeable {
                         debts.compute(
                                 node,
                                 (peer, before) ->
-                                        waiting.debts().isEmpty() ? null : waiting.debts());
+                                        waiting.debts().isEmpty()
+                                                ? null
+                                                : new Debts(waiting.debts(), image.get()));
                         health.answered(node);
                     } catch (PeerException e) {
                         health.failed(e);

@@ -291,7 +291,7 @@ final class FailoverShardSource implements ShardSource {
         } else if (asItIs) {
             readings.noteIncomplete(shard, lastTrouble + "; read as it is on node " + current);
         } else if (hasDebt.test(current)) {
-            readings.noteIncomplete(
+            readings.noteDebt(
                     shard, "read on node " + current + ", whose copy misses writes until a repair");
         }
         return !nobody;

@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import com.google.common.collect.Maps;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.Holding;
@@ -25,6 +26,7 @@ final class ShardReadings {
     private final UnaryOperator<String> named;
     private final QueryMemory.Room room;
     private final SortedMap<ShardId, String> incomplete = new TreeMap<>();
+    private final Set<ShardId> onlyDebts = new HashSet<>();
     private final Set<NodeId> unreachable = new HashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private boolean sealed;
@@ -95,6 +97,20 @@ final class ShardReadings {
             throw new QueryException("shard " + shard + ": " + why + "; query again");
         }
         incomplete.put(shard, why);
+        onlyDebts.remove(shard);
+    }
+
+    /** As {@link #noteIncomplete}, for a copy that is read and whole but for a debt. */
+    void noteDebt(ShardId shard, String reason) {
+        if (!incomplete.containsKey(shard)) {
+            noteIncomplete(shard, reason);
+            onlyDebts.add(shard);
+        }
+    }
+
+    /** Those of {@link #incomplete} that miss more than a debt says. */
+    SortedMap<ShardId, String> unread() {
+        return Maps.filterKeys(incomplete(), shard -> !onlyDebts.contains(shard));
     }
 
     /**

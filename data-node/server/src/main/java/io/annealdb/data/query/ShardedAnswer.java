@@ -47,6 +47,11 @@ final class ShardedAnswer implements StatementAnswer {
     }
 
     @Override
+    public boolean missesOnlyDebts() {
+        return readings.unread().isEmpty();
+    }
+
+    @Override
     public List<String> warnings() {
         List<String> all = new ArrayList<>(StatementAnswer.super.warnings());
         all.addAll(readings.notes());

@@ -27,6 +27,11 @@ public interface StatementAnswer extends Iterator<ResultSeries>, AutoCloseable {
     /** The shards that no whole owner was read of, as far as is known, each with the reason. */
     SortedMap<ShardId, String> incomplete();
 
+    /** Whether all that is incomplete was read from copies that are whole but for debts. */
+    default boolean missesOnlyDebts() {
+        return false;
+    }
+
     /** From now on the client has been told what is incomplete: nothing more may become so. */
     void seal();
 

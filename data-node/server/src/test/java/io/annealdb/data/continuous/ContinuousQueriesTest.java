@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -59,6 +60,7 @@ class ContinuousQueriesTest {
     /** What runs have taken, beside the time that the test lets pass. */
     private Duration late = Duration.ZERO;
 
+    private boolean owed;
     private RuntimeException failure;
     private Runnable during = () -> {};
 
@@ -151,7 +153,7 @@ class ContinuousQueriesTest {
     }
 
     /** One point was written. */
-    private static final class Written implements StatementAnswer {
+    private final class Written implements StatementAnswer {
         private final Iterator<ResultSeries> series =
                 List.of(
                                 ResultSeries.table(
@@ -162,7 +164,12 @@ class ContinuousQueriesTest {
 
         @Override
         public SortedMap<ShardId, String> incomplete() {
-            return new TreeMap<>();
+            return new TreeMap<>(owed ? Map.of(new ShardId(1), "has a debt") : Map.of());
+        }
+
+        @Override
+        public boolean missesOnlyDebts() {
+            return true;
         }
 
         @Override
@@ -371,5 +378,14 @@ class ContinuousQueriesTest {
         nodes.get(0).living = Set.of(new NodeId(1));
         time.pass(Duration.ofSeconds(5));
         assertThat(runs).isNotEmpty();
+    }
+
+    @Test
+    void aDebtIsWaitedForButNotForEver() {
+        owed = true;
+        time.pass(Duration.ofMinutes(4));
+        assertThat(runs).allMatch(run -> run.startsWith("12:59-"));
+        time.pass(Duration.ofSeconds(210));
+        assertThat(runs).endsWith("13:05-13:06", "13:06-13:07");
     }
 }

@@ -41,6 +41,8 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
         /** Pages that are added up stop growing here: the sum has to fit into a message. */
         private static final long SUM_BYTES_MAX = 8 << 20;
 
+        private static final int LARGE = 64;
+
         public Wanted {
             if (bytesMax < 1) {
                 throw new IllegalArgumentException("a page of " + bytesMax + " bytes");
@@ -64,6 +66,11 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             return bytesMax >= SUM_BYTES_MAX
                     ? this
                     : new Wanted<>(after, Math.min(SUM_BYTES_MAX, bytesMax * pages));
+        }
+
+        /** For a source that goes through all of its names for each page. */
+        public Wanted<T> large() {
+            return times(LARGE);
         }
 
         /** Whether a name comes before the page. */

@@ -44,7 +44,7 @@ public record ScannedNames(
 
     @Override
     public Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted) {
-        Page.Builder<SeriesKey> page = new Page.Builder<>(wanted);
+        Page.Builder<SeriesKey> page = new Page.Builder<>(wanted.large());
         forEach(predicate, page::add);
         return page.build();
     }
@@ -63,7 +63,7 @@ public record ScannedNames(
     @Override
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
-        Page.Builder<TagValue> page = new Page.Builder<>(wanted);
+        Page.Builder<TagValue> page = new Page.Builder<>(wanted.large());
         forEach(predicate, series -> TagValue.forEachOf(series, keys, page::add));
         return page.build();
     }

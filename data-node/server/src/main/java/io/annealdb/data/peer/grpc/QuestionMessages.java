@@ -368,7 +368,7 @@ final class QuestionMessages {
                 : new Page.Wanted<>(after, request.getBytesMax());
     }
 
-    /** A peer of an earlier release sends all names, from the first. */
+    /** A peer of an earlier release sends all names, from the first: many are kept of them. */
     private static <T extends Page.Name<T>> Page<T> page(
             Page.Wanted<T> wanted, List<NamesReply> parts, Function<NamesReply, Stream<T>> names) {
         List<T> sent = new ArrayList<>();
@@ -377,7 +377,7 @@ final class QuestionMessages {
             names.apply(part).forEach(sent::add);
             more |= part.getMore();
         }
-        Page.Builder<T> page = new Page.Builder<>(wanted);
+        Page.Builder<T> page = new Page.Builder<>(wanted.large());
         page.add(new Page<>(sent, more));
         return page.build();
     }

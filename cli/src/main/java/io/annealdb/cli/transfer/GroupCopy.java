@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.annealdb.cli.connect.MetaNodes;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.RetentionPolicyInfo;
+import io.annealdb.image.decide.MetaRules;
 import io.annealdb.proto.EnsureGroups;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.influx.InfluxDatabase;
@@ -33,6 +34,9 @@ final class GroupCopy {
     static void make(
             InfluxMetaData source, Predicate<String> databases, Set<Long> shards, MetaNodes meta) {
         ClusterImage image = meta.image();
+        if (image.rules() < MetaRules.SAFE_MOVES) {
+            return; // meta would take the times alone, and might make very long groups of them
+        }
         for (InfluxDatabase database : source.getDatabasesList()) {
             for (InfluxPolicy policy : database.getRetentionPoliciesList()) {
                 boolean alike =
@@ -51,6 +55,7 @@ final class GroupCopy {
 
     private static List<InfluxShardGroup> unusual(InfluxPolicy policy, Set<Long> shards) {
         return policy.getShardGroupsList().stream()
+                .filter(group -> group.getDeletedAt() == 0)
                 .filter(
                         group ->
                                 group.getEndTime() - group.getStartTime()

@@ -2,6 +2,7 @@ package io.annealdb.cli.transfer;
 
 import io.annealdb.cli.connect.MetaNodes;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.account.PasswordHash;
 import io.annealdb.image.account.Privilege;
 import io.annealdb.image.account.UserInfo;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -126,14 +128,22 @@ final class MetadataCopy {
         var known = image.database(database.getName()).flatMap(of -> of.policy(policy.getName()));
         if (known.isPresent()) {
             boolean untouched = known.get().groups().isEmpty();
-            if (isNew || untouched && !keepsLonger(known.get().duration(), policy.getDuration())) {
+            boolean applies = isNew || untouched;
+            boolean keepsDuration = !applies || !isNew && isPrepared(known.get(), policy);
+            if (applies) {
                 statements.run(
                         "ALTER RETENTION POLICY"
                                 + on
-                                + lengths(policy)
+                                + " DURATION "
+                                + length(
+                                        keepsDuration
+                                                ? known.get().duration()
+                                                : policy.getDuration())
+                                + shardLength(policy)
                                 + (isNew ? " REPLICATION " + copies : "")
                                 + asDefault(byDefault));
-            } else if (known.get().duration() != policy.getDuration()) {
+            }
+            if (keepsDuration && known.get().duration() != policy.getDuration()) {
                 notes.add(
                         "policy "
                                 + policy.getName()
@@ -154,9 +164,22 @@ final class MetadataCopy {
                         + asDefault(byDefault));
     }
 
-    /** Such a policy is how an operator gets back points that the source's would drop. */
-    private static boolean keepsLonger(long duration, long than) {
-        return than != 0 && (duration == 0 || duration > than);
+    /**
+     * Whether a policy keeps points longer than the source's on purpose, which is how an operator
+     * gets back what has expired. One that an agent's plain CREATE DATABASE has made does not,
+     * unless whole groups of the source would go.
+     */
+    private static boolean isPrepared(RetentionPolicyInfo here, InfluxPolicy source) {
+        long duration = source.getDuration();
+        if (duration == 0 || here.duration() != 0 && here.duration() <= duration) {
+            return false;
+        }
+        long oldest = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - duration;
+        return here.duration() != 0
+                || !here.name().equals("autogen")
+                || source.getShardGroupsList().stream()
+                        .anyMatch(
+                                group -> group.getDeletedAt() == 0 && group.getEndTime() <= oldest);
     }
 
     private static String lengths(InfluxPolicy policy) {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Makes the report of an import. */
@@ -44,8 +43,9 @@ final class Reports {
         List<Comparison.Difference> differences = new ArrayList<>(comparison.of(tally));
         List<String> refusals = new ArrayList<>(refused);
         List<String> all = new ArrayList<>(notes);
-        if (isSomethingKept(tally, expiry) && refusals.removeIf(LineSender::isOfExpiry)) {
-            differences.removeIf(each -> expiry.touches(each.name(), each.day().toEpochDay()));
+        // Where nothing has come, nobody may take that for a success.
+        long missing = differences.stream().mapToLong(Reports::missingValues).sum();
+        if (missing < tally.values() && excuse(expiry, differences, refusals)) {
             all.add(
                     "points that are older than their policy keeps them are left out; to get"
                             + " them, give it a longer duration and run this again");
@@ -66,15 +66,19 @@ final class Reports {
                 all);
     }
 
-    /** Where all has expired, nobody may take that for a success. */
-    private static boolean isSomethingKept(Tally tally, Expiry expiry) {
-        AtomicBoolean kept = new AtomicBoolean();
-        tally.forEach(
-                (name, days) -> {
-                    if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
-                        kept.set(true);
-                    }
-                });
-        return kept.get();
+    private static long missingValues(Comparison.Difference day) {
+        return Math.max(0, day.there().values() - day.here().values());
+    }
+
+    /** Takes out what is missing since it has expired; false if there is none. */
+    private static boolean excuse(
+            Expiry expiry, List<Comparison.Difference> differences, List<String> refusals) {
+        boolean refused = refusals.removeIf(LineSender::isOfExpiry);
+        boolean fewer =
+                differences.removeIf(
+                        day ->
+                                missingValues(day) > 0
+                                        && expiry.touches(day.name(), day.day().toEpochDay()));
+        return refused || fewer;
     }
 }

@@ -266,22 +266,20 @@ final class ImageChangeCodec {
         change.getPoliciesList()
                 .forEach(
                         each -> changes.put(List.of(each.getDatabaseId(), each.getPolicy()), each));
-        Map<Long, DatabaseInfo> before = new HashMap<>();
-        older.databases().forEach(database -> before.put(database.id(), database));
         Set<Long> withOtherGroups = new HashSet<>();
         change.getPoliciesList().forEach(each -> withOtherGroups.add(each.getDatabaseId()));
-        draft.databases = new ArrayList<>(DATABASES.apply(older.databases(), change));
-        draft.databases.replaceAll(
-                database ->
-                        database == before.get(database.id())
-                                        && !withOtherGroups.contains(database.id())
-                                ? database
-                                : withGroups(
-                                        older,
-                                        before.get(database.id()),
-                                        database,
-                                        changes,
-                                        draft.hashKey));
+        List<DatabaseInfo> listed = DATABASES.apply(older.databases(), change);
+        Map<Long, DatabaseInfo> before = new HashMap<>();
+        if (listed != older.databases()) {
+            older.databases().forEach(database -> before.put(database.id(), database));
+        }
+        draft.databases = new ArrayList<>(listed.size());
+        for (DatabaseInfo database : listed) {
+            DatabaseInfo was = listed == older.databases() ? database : before.get(database.id());
+            boolean same = was == database && !withOtherGroups.contains(database.id());
+            draft.databases.add(
+                    same ? database : withGroups(older, was, database, changes, draft.hashKey));
+        }
         draft.index = older.index().follow(older.databases(), draft.databases);
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *   copy    A B      ─▶  A B D(filling)            ─ equal ─▶  A B D
  *   move    A B      ─▶  A(leaving) B D(filling)   ─ equal ─▶  A(filling) B D  ─ one more ring ─▶  B D
  *   remove  A B      ─▶  A(leaving) B              ─ equal ─▶  A(filling) B    ─ one more ring ─▶  B
- *                             └── the job ends otherwise ──▶  A B
+ *                             └── the job ends otherwise ──▶  A B; in the last ring: all stay
  * </pre>
  *
  * A write may have been acknowledged by the owner that goes since its digest was taken, and have

@@ -53,6 +53,11 @@ public final class RelocationDecisions {
                 asked.getSuccessor() == 0
                         ? Optional.empty()
                         : Optional.of(successor(image, node, asked.getSuccessor(), living));
+        if (successor.filter(full(image, asked.getFullList())::contains).isPresent()) {
+            throw Refusal.because(
+                    name(image, successor.get())
+                            + " refuses writes, so it takes no shards. `anneal status` says why.");
+        }
         if (!node.draining()) {
             draft.add(new MetaRecord.DataNodeRegistered(node.draining(true)));
         }

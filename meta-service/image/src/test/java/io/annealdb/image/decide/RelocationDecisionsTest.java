@@ -172,6 +172,10 @@ class RelocationDecisionsTest {
                 .extracting(move -> move.from().orElseThrow().value())
                 .containsExactly(3);
 
+        MetaCommand.Builder replace = drain(1, 4, List.of(1, 2, 3, 4));
+        replace.getDrainNodeBuilder().addFull(4);
+        assertThat(cluster.error(replace)).contains("data-4 refuses writes");
+
         MetaCommand.Builder drain = drain(1, 0, List.of(1, 2, 3, 4));
         drain.getDrainNodeBuilder().addFull(4);
         cluster.run(drain);

@@ -54,10 +54,11 @@ final class Reports {
                 differences.stream()
                         .filter(each -> each.here().values() <= each.there().values())
                         .toList();
+        long expired = missing - differences.stream().mapToLong(Reports::missingValues).sum();
         return new ImportReport(
                 true,
                 comparison.measurements(),
-                tally.values(),
+                tally.values() - expired,
                 List.copyOf(damaged),
                 refusals,
                 less.stream().limit(ImportReport.DAYS_MAX).map(ImportReport.Day::of).toList(),

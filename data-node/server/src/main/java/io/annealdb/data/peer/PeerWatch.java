@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,9 @@ public final class PeerWatch implements Closeable {
 
     /** How often a peer that has said "nothing waits" is asked again. */
     private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
+
+    /** A confirmation counts if it was asked for in a later millisecond. */
+    private static final Duration NEXT_MILLI = Duration.ofMillis(2);
 
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -73,6 +77,7 @@ public final class PeerWatch implements Closeable {
     /** What each peer has named last, if anything; it stays while the peer is away. */
     private final Map<NodeId, Debts> debts = new ConcurrentHashMap<>();
 
+    private final AtomicBoolean confirming = new AtomicBoolean();
     private Optional<Scheduler.Task> ticking = Optional.empty();
 
     public PeerWatch(
@@ -153,10 +158,21 @@ public final class PeerWatch implements Closeable {
         return ask(node);
     }
 
-    /** This node's copy of a shard is whole from now on, and may be read. */
+    /**
+     * This node's copy of a shard is whole from now on, and may be read once the peers have
+     * confirmed. They are asked at once: the owner that it replaces is about to step back.
+     */
     public void filled(ShardId shard) {
         synchronized (asked) {
             filled.put(shard, clock.millis());
+        }
+        if (confirming.compareAndSet(false, true)) {
+            scheduler.after(
+                    NEXT_MILLI,
+                    () -> {
+                        confirming.set(false);
+                        others().forEach(this::ask);
+                    });
         }
     }
 

@@ -45,7 +45,7 @@ class PeerWatchTest {
         watch.filled(filled);
         assertThat(watch.behind(filled)).containsExactly(new NodeId(2), new NodeId(3));
         assertThat(watch.behind(new ShardId(8))).isEmpty();
-        cluster.time.pass(Duration.ofSeconds(2));
+        cluster.time.pass(Duration.ofMillis(10));
         assertThat(watch.behind(filled)).isEmpty();
         watch.close();
     }

@@ -6,7 +6,6 @@ import io.annealdb.image.history.HistoryPoint;
 import io.annealdb.image.history.Recovery;
 import io.annealdb.image.repair.AcceptedLoss;
 import io.annealdb.image.repair.RepairConfig;
-import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.HashKey;
@@ -61,6 +60,8 @@ public final class ClusterImage {
     private final NextNumbers next;
     private final ShardIndex index;
     private final DroppedShards dropped;
+    private final ByName<DatabaseInfo> databasesByName;
+    private final ByName<UserInfo> usersByName;
 
     ClusterImage(ImageDraft draft) {
         clusterId = draft.clusterId;
@@ -85,6 +86,8 @@ public final class ClusterImage {
         next = draft.next;
         index = draft.index;
         dropped = draft.dropped;
+        databasesByName = new ByName<>(databases, DatabaseInfo::name);
+        usersByName = new ByName<>(users, UserInfo::name);
     }
 
     /** {@code ""} until the first leader has drawn one. */
@@ -205,7 +208,7 @@ public final class ClusterImage {
     }
 
     public Optional<UserInfo> user(String name) {
-        return users.stream().filter(user -> user.name().equals(name)).findFirst();
+        return usersByName.find(name);
     }
 
     /** What a new policy gets that names no replication; 0: min(3, data nodes). */
@@ -243,7 +246,7 @@ public final class ClusterImage {
     }
 
     public Optional<DatabaseInfo> database(String name) {
-        return Each.first(databases, database -> database.name().equals(name));
+        return databasesByName.find(name);
     }
 
     public Optional<DatabaseInfo> database(long id) {

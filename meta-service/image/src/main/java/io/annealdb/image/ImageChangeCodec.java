@@ -268,17 +268,16 @@ final class ImageChangeCodec {
                         each -> changes.put(List.of(each.getDatabaseId(), each.getPolicy()), each));
         Set<Long> withOtherGroups = new HashSet<>();
         change.getPoliciesList().forEach(each -> withOtherGroups.add(each.getDatabaseId()));
-        List<DatabaseInfo> listed = DATABASES.apply(older.databases(), change);
-        Map<Long, DatabaseInfo> before = new HashMap<>();
-        if (listed != older.databases()) {
-            older.databases().forEach(database -> before.put(database.id(), database));
-        }
-        draft.databases = new ArrayList<>(listed.size());
-        for (DatabaseInfo database : listed) {
-            DatabaseInfo was = listed == older.databases() ? database : before.get(database.id());
-            boolean same = was == database && !withOtherGroups.contains(database.id());
-            draft.databases.add(
-                    same ? database : withGroups(older, was, database, changes, draft.hashKey));
+        draft.databases = new ArrayList<>(DATABASES.apply(older.databases(), change));
+        for (int i = 0; i < draft.databases.size(); i++) {
+            DatabaseInfo database = draft.databases.get(i);
+            DatabaseInfo was =
+                    i < older.databases().size() && older.databases().get(i) == database
+                            ? database
+                            : older.database(database.id()).orElse(null);
+            if (was != database || withOtherGroups.contains(database.id())) {
+                draft.databases.set(i, withGroups(older, was, database, changes, draft.hashKey));
+            }
         }
         draft.index = older.index().follow(older.databases(), draft.databases);
     }

@@ -27,7 +27,7 @@ final class GroupCopy {
     private GroupCopy() {}
 
     /**
-     * A policy that was given another shard duration here keeps that.
+     * Not for a policy that has another shard duration here.
      *
      * @param shards numbers of those of the source that are brought
      */

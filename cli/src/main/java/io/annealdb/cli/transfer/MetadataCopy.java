@@ -2,7 +2,6 @@ package io.annealdb.cli.transfer;
 
 import io.annealdb.cli.connect.MetaNodes;
 import io.annealdb.image.ClusterImage;
-import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.account.PasswordHash;
 import io.annealdb.image.account.Privilege;
 import io.annealdb.image.account.UserInfo;
@@ -26,13 +25,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
  * Makes what an InfluxDB has beside its points, unless it is there: databases and policies before
  * the points come; after them continuous queries, subscriptions and users, who would get in their
- * way. What is there under the same name stays as it is.
+ * way. What is there under the same name stays as it is, but for a policy without points: that
+ * becomes the source's, unless it keeps points longer, in which case its duration stays.
  */
 final class MetadataCopy {
     private static final List<PrivilegeProto> PRIVILEGES =
@@ -129,7 +128,8 @@ final class MetadataCopy {
         if (known.isPresent()) {
             boolean untouched = known.get().groups().isEmpty();
             boolean applies = isNew || untouched;
-            boolean keepsDuration = !applies || !isNew && isPrepared(known.get(), policy);
+            boolean keepsDuration =
+                    !applies || !isNew && keepsLonger(known.get().duration(), policy.getDuration());
             if (applies) {
                 statements.run(
                         "ALTER RETENTION POLICY"
@@ -149,7 +149,7 @@ final class MetadataCopy {
                                 + policy.getName()
                                 + " of "
                                 + database.getName()
-                                + " is there already, with another duration: it stays as it is");
+                                + " is there already, and keeps its duration, which is not the source's: ALTER RETENTION POLICY changes it");
             }
             return;
         }
@@ -164,22 +164,9 @@ final class MetadataCopy {
                         + asDefault(byDefault));
     }
 
-    /**
-     * Whether a policy keeps points longer than the source's on purpose, which is how an operator
-     * gets back what has expired. One that an agent's plain CREATE DATABASE has made does not,
-     * unless whole groups of the source would go.
-     */
-    private static boolean isPrepared(RetentionPolicyInfo here, InfluxPolicy source) {
-        long duration = source.getDuration();
-        if (duration == 0 || here.duration() != 0 && here.duration() <= duration) {
-            return false;
-        }
-        long oldest = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - duration;
-        return here.duration() != 0
-                || !here.name().equals("autogen")
-                || source.getShardGroupsList().stream()
-                        .anyMatch(
-                                group -> group.getDeletedAt() == 0 && group.getEndTime() <= oldest);
+    /** Such a policy is how an operator gets back points that the source's would drop. */
+    private static boolean keepsLonger(long duration, long than) {
+        return than != 0 && (duration == 0 || duration > than);
     }
 
     private static String lengths(InfluxPolicy policy) {

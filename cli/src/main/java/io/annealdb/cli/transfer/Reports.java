@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Makes the report of an import. */
@@ -43,9 +44,8 @@ final class Reports {
         List<Comparison.Difference> differences = new ArrayList<>(comparison.of(tally));
         List<String> refusals = new ArrayList<>(refused);
         List<String> all = new ArrayList<>(notes);
-        // Where nothing has come, nobody may take that for a success.
         long missing = differences.stream().mapToLong(Reports::missingValues).sum();
-        if (missing < tally.values() && excuse(expiry, differences, refusals)) {
+        if (isSomethingKept(tally, expiry) && excuse(expiry, differences, refusals)) {
             all.add(
                     "points that are older than their policy keeps them are left out; to get"
                             + " them, give it a longer duration and run this again");
@@ -67,6 +67,18 @@ final class Reports {
                 all);
     }
 
+    /** Where all may have expired, nobody may take that for a success. */
+    private static boolean isSomethingKept(Tally tally, Expiry expiry) {
+        AtomicBoolean kept = new AtomicBoolean();
+        tally.forEach(
+                (name, days) -> {
+                    if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
+                        kept.set(true);
+                    }
+                });
+        return kept.get();
+    }
+
     private static long missingValues(Comparison.Difference day) {
         return Math.max(0, day.there().values() - day.here().values());
     }
@@ -75,11 +87,14 @@ final class Reports {
     private static boolean excuse(
             Expiry expiry, List<Comparison.Difference> differences, List<String> refusals) {
         boolean refused = refusals.removeIf(LineSender::isOfExpiry);
+        // The day on which a policy begins has expired in part, and only a refusal tells of that.
+        int margin = refused ? 0 : 1;
         boolean fewer =
                 differences.removeIf(
                         day ->
                                 missingValues(day) > 0
-                                        && expiry.touches(day.name(), day.day().toEpochDay()));
+                                        && expiry.touches(
+                                                day.name(), day.day().toEpochDay() + margin));
         return refused || fewer;
     }
 }

@@ -68,9 +68,12 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
                     : new Wanted<>(after, Math.min(SUM_BYTES_MAX, bytesMax * pages));
         }
 
-        /** For a source that goes through all of its names for each page. */
+        /**
+         * For a source that goes through all of its names for each page. First pages stay small:
+         * those of all shards are held at once.
+         */
         public Wanted<T> large() {
-            return times(LARGE);
+            return after == null ? this : times(LARGE);
         }
 
         /** Whether a name comes before the page. */

@@ -62,9 +62,6 @@ public final class ContinuousQueries implements Closeable {
     /** After a run that may succeed another time. */
     private static final Duration REST = Duration.ofSeconds(10);
 
-    /** For a repair to pay a debt; one that waits for a dead node must not stop all rollups. */
-    private static final Duration DEBT_WAIT = Duration.ofMinutes(5);
-
     private final ContinuousSettings settings;
     private final NodeId self;
     private final ClusterView cluster;
@@ -80,8 +77,8 @@ public final class ContinuousQueries implements Closeable {
     private final Map<Long, ContinuousQuery> parsed = new HashMap<>();
     private final Map<Long, Instant> resting = new HashMap<>();
 
-    /** Since when all runs of a query have read a copy with a debt. */
-    private final Map<Long, Instant> owedSince = new HashMap<>();
+    /** Of queries whose last run here has read a copy with a debt. */
+    private final Map<Long, DebtWait> owed = new HashMap<>();
 
     /** Queries of which a run was too much: they go on in short steps until nothing is due. */
     private final Set<Long> inShortSteps = new HashSet<>();
@@ -164,7 +161,7 @@ public final class ContinuousQueries implements Closeable {
         Set<Long> ids = queries.stream().map(ContinuousQueryInfo::id).collect(Collectors.toSet());
         parsed.keySet().retainAll(ids);
         resting.keySet().retainAll(ids);
-        owedSince.keySet().retainAll(ids);
+        owed.keySet().retainAll(ids);
         inShortSteps.retainAll(ids);
         List<Due> due = new ArrayList<>();
         for (ContinuousQueryInfo query : inTurn(queries)) {
@@ -323,6 +320,13 @@ public final class ContinuousQueries implements Closeable {
                 (over ? done : failed).inc();
                 if (!over) {
                     LOG.warn("{} runs again: {}", named(info, database), answer.warnings());
+                } else if (!answer.incomplete().isEmpty()) {
+                    LOG.warn(
+                            "{} goes on, though [{}, {}) may miss points: {}",
+                            named(info, database),
+                            time(due.run().start()),
+                            time(due.run().end()),
+                            answer.warnings());
                 } else if (settings.logEnabled()) {
                     LOG.info(
                             "{} has written {} points of [{}, {}) in {} ms.",
@@ -363,12 +367,11 @@ public final class ContinuousQueries implements Closeable {
 
     private boolean isGoodEnough(ContinuousQueryInfo query, StatementAnswer answer) {
         if (answer.incomplete().isEmpty()) {
-            owedSince.remove(query.id());
+            owed.remove(query.id());
             return true;
         }
-        Instant now = steady.instant();
         return answer.missesOnlyDebts()
-                && owedSince.computeIfAbsent(query.id(), id -> now).plus(DEBT_WAIT).isBefore(now);
+                && owed.computeIfAbsent(query.id(), id -> new DebtWait()).isOver(steady.instant());
     }
 
     private static String named(ContinuousQueryInfo query, String database) {

@@ -5,7 +5,6 @@ import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
-import io.annealdb.repair.job.ShardCertificate;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -55,8 +54,8 @@ public final class PeerWatch implements Closeable {
         boolean has(ShardId shard, NodeId owner, ClusterImage now) {
             return copies.contains(new OwedCopy(shard, owner))
                     && now.certificate(shard)
-                            .map(ShardCertificate::at)
-                            .equals(then.certificate(shard).map(ShardCertificate::at));
+                            .filter(last -> then.certificate(shard).map(last::isAfter).orElse(true))
+                            .isEmpty();
         }
     }
 

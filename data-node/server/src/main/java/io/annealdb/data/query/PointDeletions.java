@@ -43,7 +43,7 @@ final class PointDeletions {
         if (check.passes(points)) {
             DeletePlan plan = DeletePlan.of(points, context.now());
             if (plan.selectsByMissingTag()) {
-                requireAllChecked(readings.unread());
+                requireAllChecked(readings.incomplete());
             }
             delete(context.database(), plan);
         }

@@ -1,6 +1,5 @@
 package io.annealdb.data.query;
 
-import com.google.common.collect.Maps;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.Holding;
@@ -108,9 +107,8 @@ final class ShardReadings {
         }
     }
 
-    /** Those of {@link #incomplete} that miss more than a debt says. */
-    SortedMap<ShardId, String> unread() {
-        return Maps.filterKeys(incomplete(), shard -> !onlyDebts.contains(shard));
+    boolean missesOnlyDebts() {
+        return onlyDebts.containsAll(incomplete.keySet());
     }
 
     /**

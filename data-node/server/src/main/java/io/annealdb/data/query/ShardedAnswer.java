@@ -48,7 +48,7 @@ final class ShardedAnswer implements StatementAnswer {
 
     @Override
     public boolean missesOnlyDebts() {
-        return readings.unread().isEmpty();
+        return readings.missesOnlyDebts();
     }
 
     @Override

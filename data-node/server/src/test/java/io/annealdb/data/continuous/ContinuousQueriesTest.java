@@ -387,5 +387,14 @@ class ContinuousQueriesTest {
         assertThat(runs).allMatch(run -> run.startsWith("12:59-"));
         time.pass(Duration.ofSeconds(210));
         assertThat(runs).endsWith("13:05-13:06", "13:06-13:07");
+
+        owed = false;
+        time.pass(Duration.ofMinutes(10));
+        owed = true;
+        runs.clear();
+        time.pass(Duration.ofMinutes(4));
+        assertThat(runs)
+                .as("the next one is waited for too")
+                .allMatch(run -> run.startsWith("13:17-"));
     }
 }

@@ -357,7 +357,7 @@ final class ImageDraft {
         ShardInfo before = placeOf(changed.shard()).shard();
         ShardInfo after = before.ownedBy(changed.owners());
         changeShard(changed.shard(), after);
-        if (before.ownerNodes().containsAll(after.ownerNodes())) {
+        if (!changed.unseen() && before.ownerNodes().containsAll(after.ownerNodes())) {
             certificates
                     .find(after.id().value())
                     .filter(certificate -> certificate.ownerEpoch() == before.ownerEpoch())

@@ -79,10 +79,17 @@ public sealed interface MetaRecord {
     /**
      * A shard's owners from now on, in one step (rules.md O1). Its owner epoch rises. What a
      * certificate says of its owners stays true of some of them.
+     *
+     * @param unseen whether an owner goes that was not compared at the end: the others then need a
+     *     new certificate, before which it does not remove its copy
      */
-    record OwnersChanged(ShardId shard, List<Owner> owners) implements MetaRecord {
+    record OwnersChanged(ShardId shard, List<Owner> owners, boolean unseen) implements MetaRecord {
         public OwnersChanged {
             owners = List.copyOf(owners);
+        }
+
+        public OwnersChanged(ShardId shard, List<Owner> owners) {
+            this(shard, owners, false);
         }
     }
 

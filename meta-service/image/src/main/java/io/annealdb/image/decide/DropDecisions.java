@@ -116,7 +116,7 @@ final class DropDecisions {
                         why,
                         0,
                         0,
-                        remains,
+                        OwnerDecisions.withoutLastRings(draft, remains),
                         only,
                         queries,
                         subscriptions(image, kind, remains),

@@ -1,12 +1,14 @@
 package io.annealdb.image.decide;
 
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.MetaRecord;
 import io.annealdb.image.Owner;
 import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.image.placement.Relocation;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.MoveShard;
@@ -15,6 +17,7 @@ import io.annealdb.repair.job.ShardRepair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -108,7 +111,7 @@ final class OwnerDecisions {
                 shard.owners().stream()
                         .filter(owner -> !owner.node().equals(from.orElseThrow()))
                         .toList();
-        draft.add(new MetaRecord.OwnersChanged(shard.id(), left));
+        draft.add(new MetaRecord.OwnersChanged(shard.id(), left, isSafe(draft)));
     }
 
     private static Optional<NodeId> node(ClusterImage image, int id) {
@@ -173,9 +176,12 @@ final class OwnerDecisions {
         if (inTwoSteps && isInLastRing(shard, before)) {
             if (ended.finished()) {
                 boolean stays = mayHoldMore(draft.image().rules(), shard, ended);
-                draft.add(
-                        new MetaRecord.OwnersChanged(
-                                shard.id(), stays ? leavingAgain(shard) : withoutFilling(shard)));
+                boolean unseen =
+                        isSafe(draft)
+                                && ended.absent()
+                                        .containsAll(shard.ownersThatAre(OwnerState.FILLING));
+                List<Owner> owners = stays ? leavingAgain(shard) : withoutFilling(shard);
+                draft.add(new MetaRecord.OwnersChanged(shard.id(), owners, unseen));
             }
             return;
         }
@@ -235,6 +241,39 @@ final class OwnerDecisions {
                 .toList();
     }
 
+    private static boolean isSafe(DecisionDraft draft) {
+        return draft.image().rules() >= MetaRules.SAFE_MOVES;
+    }
+
+    /**
+     * A database as it is to be set aside: an owner whose last ring has not ended serves again, or
+     * it would count as one that was yet to be filled.
+     */
+    static DatabaseInfo withoutLastRings(DecisionDraft draft, DatabaseInfo database) {
+        List<RepairJob> jobs = Each.filter(draft.image().repairs(), job -> !job.state().ended());
+        if (!isSafe(draft) || jobs.isEmpty()) {
+            return database;
+        }
+        UnaryOperator<ShardInfo> back =
+                shard ->
+                        shard.changesOwners()
+                                        && jobs.stream()
+                                                .flatMap(job -> job.shard(shard.id()).stream())
+                                                .anyMatch(repair -> isInLastRing(shard, repair))
+                                ? shard.ownedBy(allServing(shard))
+                                : shard;
+        return database.with(
+                Each.map(
+                        database.policies(),
+                        policy ->
+                                policy.withGroups(
+                                        Each.map(
+                                                policy.groups(),
+                                                group ->
+                                                        group.withShards(
+                                                                Each.map(group.shards(), back))))));
+    }
+
     /** Whether the owner that is filling is one that is to go. */
     private static boolean isInLastRing(ShardInfo shard, ShardRepair repair) {
         return !repair.finished()
@@ -266,9 +305,7 @@ final class OwnerDecisions {
         for (ShardRepair repair : job.shards()) {
             Optional<ShardInfo> shard = draft.image().shard(repair.shard()).map(ShardPlace::shard);
             if (shard.isPresent() && shard.get().changesOwners()) {
-                boolean stays =
-                        draft.image().rules() >= MetaRules.SAFE_MOVES
-                                && isInLastRing(shard.get(), repair);
+                boolean stays = isSafe(draft) && isInLastRing(shard.get(), repair);
                 List<Owner> owners = stays ? allServing(shard.get()) : withoutFilling(shard.get());
                 draft.add(new MetaRecord.OwnersChanged(repair.shard(), owners));
                 undone++;

@@ -20,6 +20,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.CommitCertificates;
+import io.annealdb.proto.DropShard;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MoveShard;
 import io.annealdb.proto.RepairKindProto;
@@ -352,6 +353,35 @@ class OwnerDecisionsTest {
         runs();
         cluster.run(equal(1, 2, 4));
         assertThat(epochOfCertificate()).isEqualTo(shard().ownerEpoch());
+    }
+
+    @Test
+    void anOwnerThatGoesUnseenKeepsItsCopyUntilTheNextCertificate() {
+        cluster.run(raiseRules());
+        cluster.run(move(1, 4));
+        cluster.run(certificate());
+        runs();
+        cluster.run(equalSoFar(1, 2, 4));
+        ShardRepair last = job().shards().get(0).withAbsent(List.of(new NodeId(1)));
+        cluster.run(record(1, last.endedUncertified("did not answer"), 0));
+        assertThat(owners()).isEqualTo("2 SERVING, 4 SERVING");
+        assertThat(epochOfCertificate()).isNotEqualTo(shard().ownerEpoch());
+    }
+
+    @Test
+    void anOwnerInItsLastRingIsSetAsideAsOneThatServes() {
+        cluster.run(raiseRules());
+        cluster.run(move(1, 4));
+        runs();
+        cluster.run(equalSoFar(1, 2, 4));
+        cluster.run(MetaCommand.newBuilder().setDropShard(DropShard.newBuilder().setShardId(1)));
+        assertThat(
+                        cluster.image
+                                .setAside(SHARD)
+                                .orElseThrow()
+                                .shard()
+                                .ownersThatAre(OwnerState.SERVING))
+                .hasSize(3);
     }
 
     private long epochOfCertificate() {

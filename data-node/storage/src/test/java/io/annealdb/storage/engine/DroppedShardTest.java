@@ -11,6 +11,7 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shard that was dropped is what it was when it is brought back. */
@@ -141,6 +142,7 @@ class DroppedShardTest {
     }
 
     @Test
+    @Tag("long")
     void theWayBackMayBeRefusedAndThenCutShort() throws IOException {
         boolean refused = true;
         for (long step = 1; refused; step++) {

@@ -6,6 +6,7 @@ import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.ListChangeProto;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * The fields in which two images differ, whatever they are: so that one that is new in the image
@@ -24,7 +25,12 @@ final class FieldChanges {
                 continue;
             }
             if (field.isRepeated()) {
-                out.addLists(stretch(field, (List<?>) before, (List<?>) after, changed));
+                List<?> list = (List<?>) after;
+                ListChangeProto stretch =
+                        stretch(field.getNumber(), (List<?>) before, list, Object::equals);
+                added((List<?>) before, list, stretch)
+                        .forEach(element -> changed.addRepeatedField(field, element));
+                out.addLists(stretch);
             } else if (after.equals(ImageProto.getDefaultInstance().getField(field))) {
                 out.addEmptied(field.getNumber());
             } else {
@@ -34,26 +40,31 @@ final class FieldChanges {
         out.setImage(changed);
     }
 
-    private static ListChangeProto stretch(
-            FieldDescriptor field, List<?> before, List<?> after, ImageProto.Builder changed) {
+    /** Which elements of a list have gone, between the first and the last that differ. */
+    static <T> ListChangeProto stretch(
+            int field, List<? extends T> before, List<? extends T> after, BiPredicate<T, T> alike) {
         int from = 0;
         int both = Math.min(before.size(), after.size());
-        while (from < both && before.get(from).equals(after.get(from))) {
+        while (from < both && alike.test(before.get(from), after.get(from))) {
             from++;
         }
         int tail = 0;
         while (tail < both - from
-                && before.get(before.size() - 1 - tail)
-                        .equals(after.get(after.size() - 1 - tail))) {
+                && alike.test(
+                        before.get(before.size() - 1 - tail), after.get(after.size() - 1 - tail))) {
             tail++;
         }
-        after.subList(from, after.size() - tail)
-                .forEach(element -> changed.addRepeatedField(field, element));
         return ListChangeProto.newBuilder()
-                .setField(field.getNumber())
+                .setField(field)
                 .setFrom(from)
                 .setGone(before.size() - from - tail)
                 .build();
+    }
+
+    /** Those that stand in the place of a stretch. */
+    static <T> List<T> added(List<?> before, List<T> after, ListChangeProto stretch) {
+        int tail = before.size() - stretch.getFrom() - stretch.getGone();
+        return after.subList(stretch.getFrom(), after.size() - tail);
     }
 
     /**

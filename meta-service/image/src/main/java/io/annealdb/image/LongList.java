@@ -22,28 +22,13 @@ record LongList<T, P>(
         if (before == after) {
             return;
         }
-        int both = Math.min(before.size(), after.size());
-        int from = 0;
-        while (from < both && areAlike(before.get(from), after.get(from))) {
-            from++;
+        ListChangeProto stretch = FieldChanges.stretch(number, before, after, this::areAlike);
+        List<T> added = FieldChanges.added(before, after, stretch);
+        if (stretch.getGone() > 0 || !added.isEmpty()) {
+            added.forEach(
+                    each -> out.getImageBuilder().addRepeatedField(field(), encoder.apply(each)));
+            out.addLists(stretch);
         }
-        int tail = 0;
-        while (tail < both - from
-                && areAlike(
-                        before.get(before.size() - 1 - tail), after.get(after.size() - 1 - tail))) {
-            tail++;
-        }
-        if (from == before.size() && from == after.size()) {
-            return;
-        }
-        for (T element : after.subList(from, after.size() - tail)) {
-            out.getImageBuilder().addRepeatedField(field(), encoder.apply(element));
-        }
-        out.addLists(
-                ListChangeProto.newBuilder()
-                        .setField(number)
-                        .setFrom(from)
-                        .setGone(before.size() - from - tail));
     }
 
     private boolean areAlike(T one, T other) {

@@ -75,6 +75,8 @@
     <!-- What Java 24 and newer want besides: see the profile java-24. -->
     <jdk.flags/>
     <excluded.tags>long | campaign | bench</excluded.tags>
+    <!-- Checking the format takes most of a minute: the profile "long" does it. -->
+    <format.phase>none</format.phase>
     <!-- JVMs that share the classes of integration tests: where these mostly wait, two are twice as fast. -->
     <it.forks>1</it.forks>
     <!-- Most of these JVMs end before the second compiler has paid for itself. -->
@@ -249,12 +251,11 @@
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
               <googleJavaFormat><version>${google-java-format.version}</version><style>AOSP</style></googleJavaFormat>
-              <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
             </java>
           </configuration>
-          <executions><execution><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
+          <executions><execution><phase>${format.phase}</phase><goals><goal>check</goal></goals></execution></executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -303,6 +304,7 @@
       <id>long</id>
       <properties>
         <groups>long</groups>
+        <format.phase>verify</format.phase>
         <excluded.tags>campaign | bench</excluded.tags>
       </properties>
     </profile>

@@ -208,9 +208,14 @@ class TransformationsTest {
         Transformations.Grouping counted =
                 new Transformations.Grouping(
                         10, true, BY_TEN.bucket(), BY_TEN.bucketEnd(), holding);
-        double[] values = new double[4_000];
-        Arrays.fill(values, 1);
-        assertThat(results("holt_winters", List.of(1L, 0L), counted, values)).hasSize(1);
+        Transformation forecast =
+                Transformations.of("holt_winters", List.of(1L, 0L), false, counted);
+        List<Object> out = new ArrayList<>();
+        for (int i = 0; i < 4_000; i++) {
+            forecast.add(i / 1_000 * 10L, 1.0, (time, value) -> out.add(value));
+        }
+        forecast.end((time, value) -> out.add(value));
+        assertThat(out).hasSize(1);
         assertThat(held).anyMatch(bytes -> bytes > 100_000).endsWith(0L);
     }
 

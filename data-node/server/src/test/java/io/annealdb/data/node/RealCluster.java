@@ -10,6 +10,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.line.LineProtocol;
 import io.annealdb.points.line.Precision;
+import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.proto.CreateDatabase;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.storage.ShardView;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 
 /** Data nodes with real disks, threads and gRPC in one process, and a meta service in memory. */
 public final class RealCluster implements Closeable {
@@ -189,9 +191,18 @@ public final class RealCluster implements Closeable {
     @Override
     public void close() throws IOException {
         disks.values().forEach(FaultyDisk::recover);
-        for (DataNode node : nodes.values()) {
-            node.close();
-        }
+        // Together: each waits for its good-bye to spread.
+        SharedWork<DataNode> closing =
+                new SharedWork<>(nodes.values().stream().map(RealCluster::closing).toList());
+        nodes.values().stream().skip(1).forEach(node -> new Thread(closing::help).start());
+        closing.finish();
         meta.close();
+    }
+
+    private static Callable<DataNode> closing(DataNode node) {
+        return () -> {
+            node.close();
+            return node;
+        };
     }
 }

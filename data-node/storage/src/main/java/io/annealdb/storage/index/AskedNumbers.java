@@ -31,6 +31,7 @@ final class AskedNumbers {
     private int[] sizes;
     private Hasher128 hasher;
     private int size;
+    private int dead; // slots whose number is forgotten
     private long heapBytes;
 
     AskedNumbers(long bytesMax) {
@@ -69,6 +70,8 @@ final class AskedNumbers {
         if (part[at + 1] == 0) {
             sizes[which]++;
             size++;
+        } else if ((int) part[at + 1] == -1) {
+            dead--;
         }
         part[at] = hash.getMostSignificantBits();
         part[at + 1] = tail(hash) | number;
@@ -136,9 +139,15 @@ final class AskedNumbers {
             for (int at = 1; part != null && at < part.length; at += 2) {
                 if (part[at] != 0 && gone.contains((int) part[at])) {
                     part[at] |= NUMBER_MASK;
+                    dead++;
                 }
             }
         }
+    }
+
+    /** Whether most slots are of forgotten numbers. */
+    boolean isMostlyDead() {
+        return 2L * dead > size;
     }
 
     /** Forgets all, and gives back its heap. */
@@ -146,6 +155,7 @@ final class AskedNumbers {
         parts = null;
         sizes = null;
         size = 0;
+        dead = 0;
         heapBytes = 0;
     }
 

@@ -329,7 +329,9 @@ final class SeriesPacker {
                 dropped.and(gone.numbers());
             }
             long series = file.numbers().getLongCardinality();
-            if (!stopped && GONE_SHARE * dropped.getLongCardinality() >= series) {
+            if (!stopped
+                    && !dropped.isEmpty()
+                    && GONE_SHARE * dropped.getLongCardinality() >= series) {
                 long left = series - dropped.getLongCardinality();
                 all &=
                         hasRoom(file.bytes() * left / Math.max(1, series))

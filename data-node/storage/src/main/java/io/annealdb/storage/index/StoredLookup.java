@@ -111,6 +111,9 @@ final class StoredLookup {
     void filesReplaced(List<SeriesFile> files, RoaringBitmap dropped) {
         searched.keySet().retainAll(files);
         table.remove(dropped);
+        if (table.isMostlyDead()) {
+            clear(); // or it would grow with all series that ever were
+        }
     }
 
     /**

@@ -46,4 +46,19 @@ class AskedNumbersTest {
         assertThat(table.get(key(1))).isEqualTo(-1);
         assertThat(table.heapBytes()).isZero();
     }
+
+    @Test
+    void itKnowsWhenMostOfItsNumbersAreRemoved() {
+        AskedNumbers table = new AskedNumbers(1 << 20);
+        for (int number = 0; number < 10; number++) {
+            table.put(key(number), number);
+        }
+        table.remove(RoaringBitmap.bitmapOfRange(0, 5));
+        table.remove(RoaringBitmap.bitmapOfRange(0, 5));
+        assertThat(table.isMostlyDead()).isFalse();
+        table.remove(RoaringBitmap.bitmapOf(5));
+        assertThat(table.isMostlyDead()).isTrue();
+        table.put(key(5), 10);
+        assertThat(table.isMostlyDead()).isFalse();
+    }
 }

@@ -2,6 +2,7 @@ package io.annealdb.data.continuous;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.PeerHealth;
@@ -62,6 +63,9 @@ public final class ContinuousQueries implements Closeable {
     /** After a run that may succeed another time. */
     private static final Duration REST = Duration.ofSeconds(10);
 
+    /** Runs that went so far beyond the present were made by a clock that had jumped. */
+    private static final Duration AHEAD_MAX = Duration.ofHours(1);
+
     private final ContinuousSettings settings;
     private final NodeId self;
     private final ClusterView cluster;
@@ -70,6 +74,7 @@ public final class ContinuousQueries implements Closeable {
     private final Statements statements;
     private final Scheduler scheduler;
     private final InstantSource clock;
+    private final InstantSource paced;
     private final InstantSource steady;
     private final Counter done;
     private final Counter failed;
@@ -101,8 +106,8 @@ public final class ContinuousQueries implements Closeable {
     }
 
     /**
-     * @param clock what time it is: a run is claimed up to then, and what was claimed too far is
-     *     not run again
+     * @param clock what time it is: a run is claimed up to then
+     * @param paced the time of the hybrid clock, which follows no clock that is set
      * @param steady the time that passes, whoever sets a clock
      */
     public ContinuousQueries(
@@ -114,6 +119,7 @@ public final class ContinuousQueries implements Closeable {
             Statements statements,
             Scheduler scheduler,
             InstantSource clock,
+            InstantSource paced,
             InstantSource steady,
             MetricRegistry metrics) {
         this.settings = settings;
@@ -124,6 +130,7 @@ public final class ContinuousQueries implements Closeable {
         this.statements = statements;
         this.scheduler = scheduler;
         this.clock = clock;
+        this.paced = paced;
         this.steady = steady;
         this.done = metrics.counter("cq.ok");
         this.failed = metrics.counter("cq.fail");
@@ -199,7 +206,7 @@ public final class ContinuousQueries implements Closeable {
      */
     private boolean waitsForAnother(ContinuousQueryInfo query, Run run, ClusterImage image) {
         return image.continuousQueries().stream()
-                .filter(other -> other.id() < query.id() && other.ranTo() < run.end())
+                .filter(other -> other.id() < query.id() && notInFuture(other.ranTo()) < run.end())
                 .anyMatch(other -> isDueToFeed(other, parsed(query)));
     }
 
@@ -207,7 +214,11 @@ public final class ContinuousQueries implements Closeable {
         try {
             ContinuousQuery query = parsed(info);
             return query.feeds(reader)
-                    && query.due(info.created(), info.ranTo(), nanos(clock.instant()), 1)
+                    && query.due(
+                                    notInFuture(info.created()),
+                                    notInFuture(info.ranTo()),
+                                    nanos(clock.instant()),
+                                    1)
                             .isPresent();
         } catch (QueryException e) {
             return false; // it never runs, which is logged at its own turn
@@ -238,9 +249,11 @@ public final class ContinuousQueries implements Closeable {
             long later =
                     now - settings.runInterval().toNanos() * RunOrder.placeOf(self, info, image);
             int most = inShortSteps.contains(info.id()) ? 1 : ContinuousQuery.INTERVALS_MAX;
+            long created = notInFuture(info.created());
+            long ranTo = notInFuture(info.ranTo());
             Optional<Run> run =
-                    query.due(info.created(), info.ranTo(), later, most)
-                            .flatMap(soon -> query.due(info.created(), info.ranTo(), now, most));
+                    query.due(created, ranTo, later, most)
+                            .flatMap(soon -> query.due(created, ranTo, now, most));
             if (run.isEmpty()) {
                 inShortSteps.remove(info.id());
             }
@@ -250,6 +263,16 @@ public final class ContinuousQueries implements Closeable {
             resting.put(info.id(), steady.instant().plus(Duration.ofHours(1)));
             return Optional.empty();
         }
+    }
+
+    /**
+     * A query that was made, or has run, in the future goes back to shortly before the present, or
+     * it would rest until that date. Both clocks must say so: the other explanation is a clock that
+     * was set back, and then years would be run again.
+     */
+    private long notInFuture(long time) {
+        Instant present = Comparators.max(clock.instant(), paced.instant());
+        return time > nanos(present.plus(AHEAD_MAX)) ? nanos(present.minus(AHEAD_MAX)) : time;
     }
 
     private static long nanos(Instant time) {
@@ -305,6 +328,13 @@ public final class ContinuousQueries implements Closeable {
         ContinuousQueryInfo info = due.query();
         String database =
                 cluster.image().database(info.databaseId()).map(DatabaseInfo::name).orElse("");
+        if (due.run().to() < info.ranTo()) {
+            LOG.warn(
+                    "{} has run until {}, by a clock that was ahead. It goes on from {}.",
+                    named(info, database),
+                    time(info.ranTo()),
+                    time(due.run().start()));
+        }
         SelectStatement select = parsed.get(info.id()).over(due.run());
         Instant start = steady.instant();
         boolean over;

@@ -18,12 +18,14 @@ import io.annealdb.data.monitor.NodeStatistics;
 import io.annealdb.data.query.StatementExecutor;
 import io.annealdb.data.subscriber.SubscribedWriter;
 import io.annealdb.meta.client.MetaService;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.time.ClusterTime;
 import io.annealdb.points.time.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -119,6 +121,7 @@ final class ClientSide {
                                 statements,
                                 scheduler,
                                 clock::confirmed,
+                                () -> Instant.ofEpochMilli(Stamp.millisOf(around.hybrid().now())),
                                 around.steady(),
                                 metrics));
         continuous.start();

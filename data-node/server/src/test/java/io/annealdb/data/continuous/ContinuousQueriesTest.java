@@ -60,6 +60,9 @@ class ContinuousQueriesTest {
     /** What runs have taken, beside the time that the test lets pass. */
     private Duration late = Duration.ZERO;
 
+    /** How far all wall clocks are set. */
+    private Duration jumped = Duration.ZERO;
+
     private boolean owed;
     private RuntimeException failure;
     private Runnable during = () -> {};
@@ -82,6 +85,7 @@ class ContinuousQueriesTest {
                             health,
                             this,
                             time,
+                            () -> time.instant().plus(late).plus(jumped),
                             () -> time.instant().plus(late),
                             time::instant,
                             new MetricRegistry());
@@ -396,5 +400,31 @@ class ContinuousQueriesTest {
         assertThat(runs)
                 .as("the next one is waited for too")
                 .allMatch(run -> run.startsWith("13:17-"));
+    }
+
+    @Test
+    void aQueryThatHasRunIntoTheFutureGoesOnWhenTheClocksAreBack() {
+        jumped = Duration.ofHours(5);
+        time.pass(Duration.ofSeconds(30));
+        assertThat(runs).last().asString().endsWith("-18:00");
+        runs.clear();
+
+        jumped = Duration.ZERO;
+        time.pass(Duration.ofSeconds(60));
+
+        assertThat(runs).containsExactly("12:00-13:00", "13:00-13:01");
+    }
+
+    @Test
+    void clocksThatAreSetBackHaveNothingRunAgain() {
+        time.pass(Duration.ofSeconds(30));
+        runs.clear();
+
+        jumped = Duration.ofDays(-365);
+        time.pass(Duration.ofSeconds(60));
+        jumped = Duration.ZERO;
+        time.pass(Duration.ofSeconds(10));
+
+        assertThat(runs).containsExactly("13:00-13:01");
     }
 }

@@ -144,6 +144,7 @@ final class AntiEntropyPlan {
         Duration interval = settings.checkInterval();
         Duration rested = Duration.between(known.memory().equalSince(), known.memory().checked());
         return rested.compareTo(interval) >= 0
+                || known.facts().certifiedAfter(now.plus(interval))
                 || !known.facts()
                         .certifiedSince(
                                 now.minus(interval.multipliedBy(CERTIFICATE_INTERVALS_MAX)));

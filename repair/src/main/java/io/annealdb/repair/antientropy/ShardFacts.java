@@ -60,6 +60,11 @@ public record ShardFacts(
         return certifiedAt().filter(at -> !at.isBefore(time)).isPresent();
     }
 
+    /** True of the present only if a leader's clock was ahead. */
+    boolean certifiedAfter(Instant time) {
+        return certifiedAt().filter(at -> at.isAfter(time)).isPresent();
+    }
+
     boolean isCertified(ShardRoot root) {
         return certificate.filter(known -> known.isStill(root)).isPresent();
     }

@@ -102,7 +102,9 @@ record ShardMemory(
                 standing,
                 trouble ? Optional.of(notAfter(troubledSince.orElse(now), now)) : Optional.empty(),
                 returned || helped && !trouble ? Attempts.NONE : repair,
-                returned || facts.certifiedSince(certifying.last) ? Attempts.NONE : certifying,
+                returned || facts.certifiedSince(certifying.last) && !facts.certifiedAfter(now)
+                        ? Attempts.NONE
+                        : certifying,
                 facts.ownerEpoch(),
                 facts.living(),
                 bytes,

@@ -5,7 +5,9 @@ import io.annealdb.points.ShardId;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardRepair;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +23,20 @@ public final class DebtPayments {
 
     private final DebtLedger debts;
 
-    public DebtPayments(DebtLedger debts) {
+    private final InstantSource clock;
+
+    /** By job: when it began at the latest. The leader's clock may have been ahead. */
+    private Map<Long, Long> begunMillis = Map.of();
+
+    private boolean followedAny;
+
+    public DebtPayments(DebtLedger debts, InstantSource clock) {
         this.debts = debts;
+        this.clock = clock;
     }
 
-    public void follow(ClusterImage image) {
+    public synchronized void follow(ClusterImage image) {
+        noteBegun(image);
         debts.rest(image::isSetAside);
         Set<ShardId> owed = debts.shards();
         if (owed.isEmpty()) {
@@ -39,11 +50,26 @@ public final class DebtPayments {
                                 .map(ShardRepair::shard)
                                 .filter(owed::contains)
                                 .toList(),
-                        job.started().map(Instant::toEpochMilli).orElse(0L));
+                        begunMillis.getOrDefault(job.id(), 0L));
             }
             debts.forget(shard -> image.hasDropped(shard) && !image.isSetAside(shard));
         } catch (IOException e) {
             LOG.error("debts that are paid cannot be struck out: {}", e.toString());
         }
+    }
+
+    private void noteBegun(ClusterImage image) {
+        Map<Long, Long> begun = new HashMap<>();
+        long now = clock.millis();
+        for (RepairJob job : image.repairs()) {
+            if (job.started().isPresent()) {
+                long dated = job.started().get().toEpochMilli();
+                // One that is found at a start, dated ahead, may have begun at any time.
+                long latest = dated <= now ? dated : followedAny ? now + 1 : 0;
+                begun.put(job.id(), begunMillis.getOrDefault(job.id(), latest));
+            }
+        }
+        followedAny = true;
+        begunMillis = begun;
     }
 }

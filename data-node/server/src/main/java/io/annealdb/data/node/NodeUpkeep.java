@@ -58,7 +58,7 @@ final class NodeUpkeep implements Closeable {
         this.repair = repair;
         this.hints = hints;
         this.debts = debts;
-        this.payments = new DebtPayments(debts);
+        this.payments = new DebtPayments(debts, around.clock());
     }
 
     /** To be called before the first query: a disk from the past must not answer it. */

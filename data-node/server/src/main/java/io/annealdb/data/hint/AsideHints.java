@@ -8,8 +8,9 @@ import io.annealdb.points.NodeId;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ final class AsideHints implements Closeable {
     private final long segmentBytesMax;
     private final ClusterView cluster;
     private final MetricRegistry metrics;
-    private final Map<NodeId, HintQueue> queues = new TreeMap<>();
+    private final Map<NodeId, HintQueue> queues = new ConcurrentHashMap<>();
 
     AsideHints(
             Directory directory,
@@ -54,6 +55,7 @@ final class AsideHints implements Closeable {
 
     /** On disk when this returns. */
     synchronized void put(NodeId node, Hint hint) throws IOException {
+        forgetRemoved();
         try {
             queue(node).append(hint);
         } catch (HintQueueFullException e) {
@@ -69,7 +71,17 @@ final class AsideHints implements Closeable {
                 folder(node));
     }
 
-    synchronized HintsWaiting of(NodeId node) {
+    /** Stops counting what the operator has removed; to be called now and then. */
+    synchronized void forgetRemoved() throws IOException {
+        for (NodeId node : List.copyOf(queues.keySet())) {
+            if (!directory.exists(folder(node))) {
+                queues.remove(node).close();
+            }
+        }
+    }
+
+    /** Takes no lock: metrics are read while the disk hangs. */
+    HintsWaiting of(NodeId node) {
         HintQueue queue = queues.get(node);
         return queue == null
                 ? new HintsWaiting(0, 0)
@@ -81,9 +93,10 @@ final class AsideHints implements Closeable {
         if (known == null) {
             known = HintQueue.open(directory, folder(node), UNBOUNDED, segmentBytesMax, what -> {});
             queues.put(node, known);
-            HintQueue queue = known;
-            metrics.gauge("hh." + node + ".aside.bytes", () -> (Gauge<Long>) queue::bytes);
-            metrics.gauge("hh." + node + ".aside.points", () -> (Gauge<Long>) queue::points);
+            metrics.gauge(
+                    "hh." + node + ".aside.bytes", () -> (Gauge<Long>) () -> of(node).bytes());
+            metrics.gauge(
+                    "hh." + node + ".aside.points", () -> (Gauge<Long>) () -> of(node).points());
         }
         return known;
     }

@@ -1,7 +1,9 @@
 package io.annealdb.data.hint;
 
+import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.TimeRange;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
@@ -65,6 +67,12 @@ public record Debt(
         if (minTime > maxTime) {
             throw new IllegalArgumentException("empty debt: " + minTime + " > " + maxTime);
         }
+    }
+
+    /** Over all the time of a shard. */
+    public static Debt ofWholeCopy(ShardPlace place, NodeId owner, Why why, long atMillis) {
+        TimeRange range = place.group().range();
+        return new Debt(place.shard().id(), owner, range.start(), range.end() - 1, why, atMillis);
     }
 
     Key key() {

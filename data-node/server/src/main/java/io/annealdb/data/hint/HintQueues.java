@@ -1,5 +1,6 @@
 package io.annealdb.data.hint;
 
+import com.codahale.metrics.MetricFilter;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.hint.HintQueue.DamageListener;
 import io.annealdb.data.image.ClusterView;
@@ -7,7 +8,6 @@ import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
-import io.annealdb.points.TimeRange;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -49,6 +49,7 @@ public final class HintQueues implements Closeable {
     private final DebtLedger debts;
     private final InstantSource clock;
     private final Map<NodeId, HintQueue> queues = new TreeMap<>(); // guarded by itself
+    private final MetricRegistry metrics;
     private final AsideHints aside;
     private final HintQueue unassigned;
     private final DroppedPoints dropped;
@@ -72,6 +73,7 @@ public final class HintQueues implements Closeable {
         this.cluster = cluster;
         this.debts = debts;
         this.clock = clock;
+        this.metrics = metrics;
         aside = new AsideHints(directory, SEGMENT_BYTES, cluster, metrics);
         directory.makeFolder(FOLDER);
         unassigned =
@@ -82,9 +84,20 @@ public final class HintQueues implements Closeable {
                         directory, UNASSIGNED + "/dropped", SEGMENT_BYTES, settings.batchBytes());
         for (String name : directory.list(FOLDER)) {
             if (name.chars().allMatch(Character::isDigit)) {
-                queue(new NodeId(Integer.parseInt(name)));
+                NodeId node = new NodeId(Integer.parseInt(name));
+                if (isObsolete(node, queue(node))) {
+                    queues.remove(node).close();
+                    directory.remove(folder(node));
+                }
             }
         }
+    }
+
+    /** Whether a queue is of a node that was removed, and holds nothing, nor anything aside. */
+    boolean isObsolete(NodeId node, HintQueue queue) {
+        return cluster.image().removedNode(node).isPresent()
+                && queue.bytes() == 0
+                && aside.of(node).bytes() == 0;
     }
 
     static String folder(NodeId node) {
@@ -121,14 +134,7 @@ public final class HintQueues implements Closeable {
     }
 
     private Debt owed(ShardPlace place, NodeId node) {
-        TimeRange range = place.group().range();
-        return new Debt(
-                place.shard().id(),
-                node,
-                range.start(),
-                range.end() - 1,
-                Debt.Why.CORRUPT,
-                clock.millis());
+        return Debt.ofWholeCopy(place, node, Debt.Why.CORRUPT, clock.millis());
     }
 
     /** As they are now, empty ones too. */
@@ -171,9 +177,20 @@ public final class HintQueues implements Closeable {
         listener.ifPresent(Listener::appendedUnassigned);
     }
 
-    /** To be called now and then: what was dropped may be back. */
+    /** To be called now and then: what was dropped may be back, and nodes may have been removed. */
     public void follow(ClusterImage image) {
         dropped.follow(image, this::appendUnassigned);
+        try {
+            aside.forgetRemoved();
+        } catch (IOException e) {
+            LOG.warn("Hints that were set aside cannot be counted: {}", e.toString());
+        }
+        queues().forEach(
+                        (node, queue) -> {
+                            if (isObsolete(node, queue)) {
+                                metrics.removeMatching(MetricFilter.startsWith("hh." + node + "."));
+                            }
+                        });
     }
 
     /** What waits here for a node. */

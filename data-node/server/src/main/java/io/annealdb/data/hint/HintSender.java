@@ -124,20 +124,16 @@ public final class HintSender implements HintQueues.Listener, Closeable {
         unassigned.appended();
     }
 
-    /** Every queue, empty ones too. */
+    /** Every queue, empty ones too, but for those of nodes that were removed. */
     public List<QueueStatus> status() {
         List<QueueStatus> all = new ArrayList<>();
-        queues.queues()
-                .forEach(
-                        (node, queue) ->
-                                all.add(
-                                        status(
-                                                Optional.of(node),
-                                                queue,
-                                                known(node)
-                                                        .map(HintDelivery::state)
-                                                        .orElse(State.IDLE),
-                                                queues.aside().of(node))));
+        for (Map.Entry<NodeId, HintQueue> each : queues.queues().entrySet()) {
+            NodeId node = each.getKey();
+            if (!queues.isObsolete(node, each.getValue())) {
+                State state = known(node).map(HintDelivery::state).orElse(State.IDLE);
+                all.add(status(Optional.of(node), each.getValue(), state, queues.aside().of(node)));
+            }
+        }
         if (queues.unassigned().bytes() > 0) {
             all.add(
                     status(

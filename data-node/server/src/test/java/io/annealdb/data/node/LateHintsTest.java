@@ -72,6 +72,9 @@ class LateHintsTest {
         cluster.crash(1);
         cluster.start(1);
         assertThat(queue().getAsidePoints()).as("counted by the node's next life too").isEqualTo(1);
+        cluster.disk(1).remove("hh/3/aside");
+        pass(10);
+        assertThat(queue().getAsidePoints()).as("the operator has removed it").isZero();
     }
 
     @Test

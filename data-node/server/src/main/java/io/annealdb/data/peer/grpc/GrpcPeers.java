@@ -12,6 +12,7 @@ import io.annealdb.wire.Channels;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -81,9 +82,15 @@ public final class GrpcPeers implements Peers, Closeable {
 
     /**
      * Keeps a connection for short calls to each peer that answers, so that a query after a pause
-     * need not go over gRPC. To be called several times a minute; it waits for the peers.
+     * need not go over gRPC, and closes those to nodes that were removed. To be called several
+     * times a minute; it waits for the peers.
      */
     public void keepConnected(PeerHealth health) {
+        for (NodeId node : peers.keySet()) {
+            if (image.get().removedNode(node).isPresent()) {
+                Optional.ofNullable(peers.remove(node)).ifPresent(known -> known.peer.close());
+            }
+        }
         for (DataNodeInfo node : image.get().dataNodes()) {
             if (!node.id().equals(self) && health.live(node.id())) {
                 try {

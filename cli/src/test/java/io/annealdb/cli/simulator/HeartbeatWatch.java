@@ -52,7 +52,8 @@ final class HeartbeatWatch {
                     cluster.lostShards.contains(id)
                             || cluster.emptied.contains(node.id())
                             || cluster.image().shard(id).isEmpty()
-                            || ownersChanged(id);
+                            || ownersChanged(id)
+                            || shard.getTrouble().contains("not filled yet") && mayBeBehind();
             if (!taken) {
                 throw new BrokenInvariant(node + " has a shard in trouble for no reason: " + shard);
             }
@@ -62,6 +63,11 @@ final class HeartbeatWatch {
         if (!beat.getClockTrouble().isEmpty()) {
             count(Fault.CLOCK_NAMED, node, beat.getClockTrouble().substring(0, 10));
         }
+    }
+
+    /** Whether an owner may miss what has settled, and is reset for that (R5). */
+    private boolean mayBeBehind() {
+        return world.faults.contains(Fault.OLD_BACKUP);
     }
 
     private boolean ownersChanged(ShardId shard) {

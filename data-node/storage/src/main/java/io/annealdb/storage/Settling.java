@@ -65,4 +65,12 @@ public interface Settling {
 
     /** Adopts what other owners have settled, after a reset against them. Nothing falls by it. */
     void adopt(SettledCells others) throws IOException;
+
+    /**
+     * Whether this copy has answered the rings by which other owners have settled further: then it
+     * holds what has settled, and was only not notified. A copy on an old disk has not.
+     *
+     * @param repairId that asks; its own ring does not count
+     */
+    boolean hasAnsweredUpTo(SettledCells others, String repairId);
 }

@@ -26,6 +26,12 @@ public interface Shard {
     String trouble();
 
     /**
+     * Notes that a whole copy may miss what other owners have: it is {@link ShardHealth#DAMAGED}
+     * until repair has filled it. Durable.
+     */
+    void markIncomplete(String why) throws IOException;
+
+    /**
      * Ends {@link ShardHealth#MISSING} or {@link ShardHealth#DAMAGED}: repair has seen to it.
      * Durable.
      *

@@ -179,7 +179,7 @@ class SettlingTest {
     @Test
     void onlyTheLastAnswerToARepairAndThoseToTheLastFewRepairsCount() throws IOException {
         Fixture fixture = new Fixture(7);
-        ShardRoot other = new ShardRoot(fixture.shard.root().content(), 77);
+        ShardRoot other = ShardRoot.untold(77);
         settling(fixture).rememberAnswer("ring-1", R, CellSet.NONE, other);
         settling(fixture).rememberAnswer("ring-1", R, CellSet.NONE, fixture.shard.root());
         assertThat(settling(fixture).adopt(R, other, CellSet.NONE)).isFalse();
@@ -385,5 +385,25 @@ class SettlingTest {
             assertThat(fixture.shard.health()).isEqualTo(ShardHealth.WHOLE);
             assertThat(fixture.setAside()).hasSize(gone ? 0 : 1);
         }
+    }
+
+    /** The others count that delete no more either: no repair would find a difference. */
+    @Test
+    void aCopyThatHasMissedOnlyADeleteWhichHidesNothingAdopts() throws IOException {
+        Fixture fixture = new Fixture(7);
+        ShardRoot certified = new ShardRoot(fixture.shard.root().content(), 77);
+        assertThat(settling(fixture).adopt(R, certified, CellSet.NONE)).isTrue();
+    }
+
+    @Test
+    void aCopyKnowsWhetherItWasInTheRingThatOthersHaveSettledBy() throws IOException {
+        Fixture fixture = new Fixture(7);
+        SettledCells others = SettledCells.NONE.adopt(R, CellSet.NONE);
+        ShardRoot root = fixture.shard.root();
+        settling(fixture).rememberAnswer("later", R + 1, CellSet.NONE, root);
+        settling(fixture).rememberAnswer("asking", R, CellSet.NONE, root);
+        assertThat(settling(fixture).hasAnsweredUpTo(others, "asking")).isFalse();
+        settling(fixture).rememberAnswer("certified", R, CellSet.NONE, root);
+        assertThat(settling(fixture).hasAnsweredUpTo(others, "asking")).isTrue();
     }
 }

@@ -50,6 +50,7 @@ public final class HopSource {
     private final int salt;
     private SettledCells successorsSettled = SettledCells.NONE; // until it has told
     private ReplicaHealth successorsHealth = ReplicaHealth.UNKNOWN; // as of a dry run
+    private boolean contentDiffers; // the same
     private boolean tellsSettled; // however many bytes it takes
 
     public HopSource(
@@ -172,12 +173,12 @@ public final class HopSource {
     }
 
     /**
-     * Whether it does so to a whole copy, which has missed the most of a large shard. The values
-     * must be counted under the same deletes: else it may be the source that has missed one.
+     * Whether it does so to a copy that is there, but has missed the most of a large shard. The
+     * values must be counted under the same deletes: else it may be the source that has missed one.
      */
     static boolean isFarBehind(
             ReplicaHealth own, ReplicaHealth theirs, long ownValues, long theirValues) {
-        return theirs == ReplicaHealth.WHOLE
+        return (theirs == ReplicaHealth.WHOLE || theirs == ReplicaHealth.DAMAGED)
                 && own == ReplicaHealth.WHOLE
                 && theirValues < ownValues / 2
                 && ownValues - theirValues >= MISSED_VALUES_FOR_FILES;
@@ -262,6 +263,7 @@ public final class HopSource {
                 successorsHealth = equal.health();
             } else if (answer instanceof Answer.ContentDiffers differ) {
                 successorsHealth = differ.health();
+                contentDiffers = true;
                 if (!copiesFiles(
                         own.health(), differ.health(), values(snapshot), differ.values())) {
                     count = new DifferenceCount(listener);
@@ -280,6 +282,13 @@ public final class HopSource {
     /** What the successor said of the copy that the {@link #dryRun} was compared with. */
     public ReplicaHealth successorsHealth() {
         return successorsHealth;
+    }
+
+    /**
+     * Whether the {@link #dryRun} has found that either copy has a value which the other misses.
+     */
+    public boolean contentDiffers() {
+        return contentDiffers;
     }
 
     /**

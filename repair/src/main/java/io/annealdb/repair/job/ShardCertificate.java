@@ -34,13 +34,9 @@ public record ShardCertificate(
         return new ShardCertificate(shard, epoch, at, root, open, millis, repairId);
     }
 
-    /**
-     * Whether a copy's root of the whole shard is still this one. Deletes that were counted when
-     * the roots were gathered have settled by the certificate, and count no more.
-     */
+    /** Whether a copy's root of the whole shard is still this one. */
     public boolean isStill(ShardRoot now) {
-        return now.content().equals(root.content())
-                && (now.deletes() == 0 || now.deletes() == root.deletes());
+        return now.matchesCertified(root);
     }
 
     public boolean isAfter(ShardCertificate former) {

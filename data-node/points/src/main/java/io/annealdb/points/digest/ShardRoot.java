@@ -27,6 +27,14 @@ public record ShardRoot(CellDigest content, long deletes) {
         return new ShardRoot(new CellDigest(owner, 0, 0, NO_COPY_HAS_SO_MANY), 0);
     }
 
+    /**
+     * Whether a copy with this root holds what a certificate says. Deletes that were counted when
+     * the roots were gathered have settled by the certificate, so the copy need not have them.
+     */
+    public boolean matchesCertified(ShardRoot certified) {
+        return content.equals(certified.content) && (deletes == 0 || deletes == certified.deletes);
+    }
+
     /** 32 hex digits for people and scripts; equal exactly when the roots are. */
     public String hex() {
         long upper =

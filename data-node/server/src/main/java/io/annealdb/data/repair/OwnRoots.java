@@ -156,16 +156,11 @@ final class OwnRoots {
 
     private boolean changedSince(Shard shard, ShardRoot root) throws IOException {
         Optional<ShardCertificate> certificate = images.image().certificate(shard.spec().id());
-        if (certificate.isEmpty() || sameAs(certificate.get().root(), root)) {
+        if (certificate.isEmpty() || certificate.get().isStill(root)) {
             return false;
         }
         CellSet open = certificate.get().open();
-        return open.isEmpty() || !sameAs(certificate.get().root(), shard.rootLeavingOut(open));
-    }
-
-    /** Deletes that the certificate still counted have settled by it. */
-    private static boolean sameAs(ShardRoot certified, ShardRoot now) {
-        return now.content().equals(certified.content())
-                && (now.deletes() == 0 || now.deletes() == certified.deletes());
+        return open.isEmpty()
+                || !shard.rootLeavingOut(open).matchesCertified(certificate.get().root());
     }
 }

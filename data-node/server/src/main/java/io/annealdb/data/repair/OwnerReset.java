@@ -66,6 +66,9 @@ final class OwnerReset {
     private long metadataBytes;
     private long valuesRewritten;
 
+    /** Whether the copy differs from one of those that are up to date. */
+    private boolean differs;
+
     OwnerReset(
             ResetTask order,
             Shard own,
@@ -103,9 +106,12 @@ final class OwnerReset {
         long points;
         try (Forgetting forgetting = own.forgetting(order.upToDate().size())) {
             for (int witness = 0; witness < order.upToDate().size(); witness++) {
-                nameWhatItLacks(witness, forgetting);
+                nameMissingAt(witness, forgetting);
             }
             points = forgetting.commit(this::rewritten);
+        }
+        if (mayMissSettledValues()) {
+            own.markIncomplete("it was behind the other owners, and is not filled yet");
         }
         own.settling().adopt(order.settled());
         LOG.info(
@@ -116,7 +122,17 @@ final class OwnerReset {
         return new ResetReport(points, metadataBytes);
     }
 
-    private void nameWhatItLacks(int witness, Forgetting forgetting) throws IOException {
+    /**
+     * Such a copy must be no measure for others until a ring has filled it. One that has settled
+     * further in other cells is needed to reset the others there.
+     */
+    private boolean mayMissSettledValues() {
+        return differs
+                && !own.settling().hasAnsweredUpTo(order.settled(), order.repairId())
+                && !order.settled().behind(before);
+    }
+
+    private void nameMissingAt(int witness, Forgetting forgetting) throws IOException {
         List<Place> batch = new ArrayList<>();
         dryRun(
                 order.upToDate().get(witness),
@@ -185,6 +201,7 @@ final class OwnerReset {
                         counting);
         HopOutcome outcome = source.dryRun(listener);
         metadataBytes = earlier + outcome.report().metadataBytes();
+        differs |= source.contentDiffers();
         ReplicaHealth health = source.successorsHealth();
         if (health == ReplicaHealth.MISSING || health == ReplicaHealth.DAMAGED) {
             throw new IOException(

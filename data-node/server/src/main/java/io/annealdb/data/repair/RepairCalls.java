@@ -282,14 +282,13 @@ public final class RepairCalls implements Closeable {
     }
 
     /**
-     * The copy here, if it may be filled with files. A whole one may only in a job, whose source is
-     * known not to be behind (rules.md R5).
+     * The copy here, if it may be filled with files. One that is not missing may only in a job,
+     * whose source is known not to be behind (rules.md R5).
      */
     private Shard toFill(String repairId, ShardId id) throws IOException {
         Shard shard = copies.owned(id);
         boolean inJob = !repairId.equals(Admission.NO_JOB);
-        if (shard.health() != ShardHealth.MISSING
-                && !(inJob && shard.health() == ShardHealth.WHOLE)) {
+        if (shard.health() != ShardHealth.MISSING && !inJob) {
             throw new RefusedException("shard " + id + " on node " + self + TAKES_NO_FILES);
         }
         return shard;

@@ -33,6 +33,8 @@ import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
 import io.annealdb.storage.Fence;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardHealth;
+import io.annealdb.storage.disk.SimulatedDirectory.Backup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -293,7 +295,7 @@ class SettlingTest {
     }
 
     @Test
-    void anOwnerFromThePastAnswersNoQueryBeforeItsReset() throws Exception {
+    void anOwnerFromThePastAnswersNoQueryBeforeItIsResetAndFilled() throws Exception {
         long at = anOwnerFromThePast();
         assertThatThrownBy(() -> calls(3).ask(SHARD, MEASUREMENTS, false))
                 .isInstanceOf(RefusedException.class)
@@ -302,7 +304,36 @@ class SettlingTest {
                 .as("as it is here, if nobody else lives")
                 .containsExactly("m");
         reset(at);
+        assertThatThrownBy(() -> calls(3).ask(SHARD, MEASUREMENTS, false))
+                .hasMessageContaining("not filled yet");
+        OwnerRoot reset = ask(3, leastClosed(), "r-2");
+        assertThat(reset.whole()).as("no measure for an owner that loses a block").isFalse();
+
+        calls(3).ringEnded(
+                        new RingEnded(
+                                "r-2",
+                                new TreeMap<>(Map.of(SHARD, reset.loss())),
+                                true,
+                                Optional.empty()));
+
         assertThat(calls(3).ask(SHARD, MEASUREMENTS, false)).containsExactly("m");
+    }
+
+    @Test
+    void aResetCopyThatOnlyMissesPointsIsNotWholeButAnEqualOneIs() throws Exception {
+        Backup before = cluster.disk(3).backUp();
+        write("m v=3 " + (T0 + 2));
+        pass(2);
+        long at = settle();
+        reset(at);
+        assertThat(shard(3).health()).isEqualTo(ShardHealth.WHOLE);
+
+        cluster.crash(3);
+        cluster.disk(3).putBack(before);
+        cluster.start(3);
+
+        assertThat(reset(at).pointsDropped()).isZero();
+        assertThat(shard(3).health()).isEqualTo(ShardHealth.DAMAGED);
     }
 
     @Test

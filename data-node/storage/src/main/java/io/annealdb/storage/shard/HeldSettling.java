@@ -73,4 +73,9 @@ final class HeldSettling implements Settling {
     public void adopt(SettledCells others) throws IOException {
         held.work(shard -> shard.settling().adopt(others));
     }
+
+    @Override
+    public boolean hasAnsweredUpTo(SettledCells others, String repairId) {
+        return held.ask(shard -> shard.settling().hasAnsweredUpTo(others, repairId));
+    }
 }

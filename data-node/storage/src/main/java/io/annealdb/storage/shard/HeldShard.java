@@ -367,6 +367,11 @@ public final class HeldShard implements Shard {
     }
 
     @Override
+    public void markIncomplete(String why) throws IOException {
+        work(shard -> shard.markIncomplete(why));
+    }
+
+    @Override
     public boolean markWhole(int losses) throws IOException {
         return use(shard -> shard.markWhole(losses));
     }

@@ -85,7 +85,7 @@ final class LocalSettling implements Settling {
         boolean holds =
                 before.settled().reach(hlc, CellSet.ALL.minus(open))
                         || before.hasAnswered(hlc, root, open)
-                        || roots.rootLeavingOut(open).equals(root);
+                        || roots.rootLeavingOut(open).matchesCertified(root);
         if (holds && keeper.changeUnlessLost(losses, state -> state.adopted(hlc, open))) {
             upkeep.look();
             return true;
@@ -97,5 +97,17 @@ final class LocalSettling implements Settling {
     public void adopt(SettledCells others) throws IOException {
         change(state -> state.adopted(others));
         upkeep.look();
+    }
+
+    @Override
+    public boolean hasAnsweredUpTo(SettledCells others, String repairId) {
+        SettlingState state = keeper.state().unanswered(repairId);
+        SettledCells answered = state.settled();
+        for (SettlingState.Answer answer : state.answers()) {
+            if (Long.compareUnsigned(answer.hlc(), others.highest()) <= 0) {
+                answered = answered.adopt(answer.hlc(), answer.leftOut());
+            }
+        }
+        return !answered.behind(others);
     }
 }

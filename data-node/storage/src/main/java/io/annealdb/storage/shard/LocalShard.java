@@ -107,6 +107,12 @@ public final class LocalShard implements Shard {
         state.markMissing(why);
     }
 
+    @Override
+    public void markIncomplete(String why) throws IOException {
+        state.makeFoldersAlone();
+        state.condition().incomplete(why);
+    }
+
     /** Notes outside of its folders that the shard has some: without them it is lost, not new. */
     public void keepFolders() throws IOException {
         state.condition().keep();

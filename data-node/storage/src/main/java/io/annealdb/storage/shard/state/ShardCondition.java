@@ -79,6 +79,21 @@ public final class ShardCondition {
         }
     }
 
+    /** A whole copy misses what other owners have, though no file is bad; durable on return. */
+    public synchronized void incomplete(String why) throws IOException {
+        if (health == ShardHealth.WHOLE) {
+            losses++;
+            services.owner().keepHealth(spec, ShardHealth.DAMAGED, why);
+            health = ShardHealth.DAMAGED;
+            trouble = why;
+            LOG.warn(
+                    "Shard {} of database {} counts as damaged, though no file is: {}.",
+                    spec.id(),
+                    spec.database(),
+                    why);
+        }
+    }
+
     /** Its content is not here; durable on return. */
     synchronized void missing(String why) throws IOException {
         losses++;

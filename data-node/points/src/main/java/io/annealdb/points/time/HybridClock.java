@@ -40,7 +40,7 @@ public final class HybridClock {
     private final InstantSource time;
     private final PacedTime paced;
     private final ClockBound kept;
-    private final boolean resumed;
+    private final long resumedAt;
     private final long maxAheadMillis;
     private final Executor beside;
 
@@ -71,7 +71,7 @@ public final class HybridClock {
         this.maxAheadMillis = maxAhead.toMillis();
         this.beside = beside;
         this.bound = kept.load();
-        this.resumed = bound > 0;
+        this.resumedAt = bound;
         this.last = bound;
         this.renewAbove = bound;
         this.paced = new PacedTime(time, steady, Stamp.millisOf(bound));
@@ -82,7 +82,15 @@ public final class HybridClock {
      * ({@link #resumeAbove}), or else at the time, whoever has set that.
      */
     public boolean resumed() {
-        return resumed;
+        return resumedAt > 0;
+    }
+
+    /**
+     * Whether the bound that was kept is too old for a value that this node has closed: a later
+     * life has run on another disk, or on a later state of this one.
+     */
+    public boolean resumedBelow(long closed) {
+        return resumed() && Long.compareUnsigned(resumedAt, closed) < 0;
     }
 
     /**

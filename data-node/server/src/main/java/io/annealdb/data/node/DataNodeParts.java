@@ -1,6 +1,7 @@
 package io.annealdb.data.node;
 
 import io.annealdb.data.gossip.Membership;
+import io.annealdb.data.hint.Debt;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.local.HeldShards;
@@ -20,6 +21,7 @@ import io.annealdb.data.repair.RepairCalls;
 import io.annealdb.data.write.ClusterDeleteWriter;
 import io.annealdb.data.write.ClusterPointsWriter;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.SpillFolder;
@@ -75,16 +77,12 @@ public final class DataNodeParts implements Closeable {
     public interface PeersFactory extends BiFunction<NodeId, ClusterView, Peers> {}
 
     private DataNodeParts(
-            NodeSurroundings around,
-            ImageCache images,
-            Registration registration,
-            Joined joined,
-            PeersFactory network)
+            NodeSurroundings around, ImageCache images, Joining.Member member, PeersFactory network)
             throws IOException {
+        this.joined = member.joined();
         DataNodeConfig config = around.config();
         NodeId self = joined.node();
         this.around = around;
-        this.joined = joined;
         this.images = images;
         coordinator =
                 new CoordinatorClock(around.hybrid(), self, joined.incarnation(), around.steady());
@@ -98,6 +96,9 @@ public final class DataNodeParts implements Closeable {
         writes =
                 new WriteParts(
                         around, self, images, coordinator, peers, health, watch, shards, adoption);
+        if (member.outdated()) {
+            oweOwnCopies(self);
+        }
         repair =
                 new RepairCalls(
                         self,
@@ -210,7 +211,7 @@ public final class DataNodeParts implements Closeable {
                         around.metrics());
         lateJoin =
                 new LateJoin(
-                        registration,
+                        member.registration(),
                         joined,
                         coordinator,
                         around.scheduler(),
@@ -228,6 +229,19 @@ public final class DataNodeParts implements Closeable {
                         around.metrics());
     }
 
+    /**
+     * Hints for these copies were delivered long ago; a copy without a second owner stays as it is.
+     */
+    private void oweOwnCopies(NodeId self) {
+        long now = around.clock().confirmed().toEpochMilli();
+        for (ShardPlace place : images.image().shardsOf(self)) {
+            if (place.shard().owners().size() > 1) {
+                writes.debts.noteSoon(Debt.ofWholeCopy(place, self, Debt.Why.NOT_HINTED, now));
+            }
+        }
+        writes.debts.keepRefused();
+    }
+
     private static Duration sinceBackup(ClusterImage image, long nowMillis) {
         return image.lastBackup() == 0
                 ? Duration.ofSeconds(-1)
@@ -235,8 +249,10 @@ public final class DataNodeParts implements Closeable {
     }
 
     /** SWIM runs beside this node from now on: it says who lives. */
-    public void follow(Function<Membership.Listener, Membership> swim) {
-        gossip.follow(swim.apply(gossip));
+    public <M extends Membership> M follow(Function<Membership.Listener, M> swim) {
+        M membership = swim.apply(gossip);
+        gossip.follow(membership);
+        return membership;
     }
 
     /**
@@ -252,7 +268,7 @@ public final class DataNodeParts implements Closeable {
                 ImageCache.open(
                         around.directory(), around.meta(), around.scheduler(), around.clock());
         Joining.Member member = Joining.join(around, folder, images);
-        return new DataNodeParts(around, images, member.registration(), member.joined(), network);
+        return new DataNodeParts(around, images, member, network);
     }
 
     /** Begins to follow the image, to deliver hints, to beat. */

@@ -3,10 +3,12 @@ package io.annealdb.data.node;
 import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.node.Registration.Joined;
 import io.annealdb.meta.client.MetaUnavailableException;
+import io.annealdb.points.Stamp;
 import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.HeartbeatRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -26,8 +28,9 @@ final class Joining {
      * A node that belongs to the cluster.
      *
      * @param registration tells meta once it is back, if it was away
+     * @param outdated whether the folder is older than the node's last life, as far as meta knows
      */
-    record Member(Registration registration, Joined joined) {}
+    record Member(Registration registration, Joined joined, boolean outdated) {}
 
     /**
      * Waits for meta, unless the node has joined before and can go on with its last image.
@@ -83,10 +86,21 @@ final class Joining {
             around.sleeper().sleep(AGAIN_AFTER);
             joined = registration.tryJoin();
         }
-        if (joined.get().countedByMeta() || !around.hybrid().resumed()) {
-            hearOwnPromise(around, joined.get());
+        boolean asksMeta = joined.get().countedByMeta() || !around.hybrid().resumed();
+        long promised = asksMeta ? resumeAboveOwnPromise(around, joined.get()) : 0;
+        boolean outdated = around.hybrid().resumedBelow(promised);
+        if (outdated) {
+            LOG.warn(
+                    "Data folder {} is older than the last life of node {}: it is an old copy, or"
+                            + " the node has run on another folder meanwhile. Its shards may miss"
+                            + " what was written or deleted until {}. Where there are other owners"
+                            + " these are read until the background repair, or `anneal repair"
+                            + " start`, has compared them.",
+                    folder,
+                    node.name(),
+                    Instant.ofEpochMilli(Stamp.millisOf(promised)));
         }
-        return new Member(registration, joined.get());
+        return new Member(registration, joined.get(), outdated);
     }
 
     /**
@@ -94,34 +108,34 @@ final class Joining {
      * is an old copy. Meta remembers what the node has promised (rules.md R1), and the clock goes
      * on above that. A node that has a bound does not wait for meta: the first heartbeat tells it
      * the same.
+     *
+     * @return what it has promised; 0 if nothing, or if meta has not answered
      */
-    private static void hearOwnPromise(NodeSurroundings around, Joined joined)
+    private static long resumeAboveOwnPromise(NodeSurroundings around, Joined joined)
             throws InterruptedException {
         HeartbeatRequest question =
                 HeartbeatRequest.newBuilder()
                         .setNodeId(joined.node().value())
                         .setIncarnation(joined.incarnation())
                         .build();
-        Optional<String> trouble = hearPromise(around, question);
-        for (int tries = 0; trouble.isPresent() && !around.hybrid().resumed(); tries++) {
-            if (tries % 10 == 0) {
-                LOG.warn("Node {} has no clock.bound: {}", joined.node(), trouble.get());
+        for (int tries = 0; ; tries++) {
+            try {
+                HeartbeatReply reply = around.meta().heartbeat(question);
+                around.hybrid().resumeAbove(reply.getPromised());
+                around.hybrid().resumeAbove(reply.getClosed());
+                return reply.getPromised();
+            } catch (MetaUnavailableException e) {
+                if (around.hybrid().resumed()) {
+                    return 0;
+                }
+                if (tries % 10 == 0) {
+                    LOG.warn(
+                            "Node {} has no clock.bound: it waits for meta. {}",
+                            joined.node(),
+                            e.getMessage());
+                }
             }
             around.sleeper().sleep(AGAIN_AFTER);
-            trouble = hearPromise(around, question);
-        }
-    }
-
-    /** Why the clock cannot go on yet; empty if it stands above what was promised. */
-    private static Optional<String> hearPromise(
-            NodeSurroundings around, HeartbeatRequest question) {
-        try {
-            HeartbeatReply reply = around.meta().heartbeat(question);
-            around.hybrid().resumeAbove(reply.getPromised());
-            around.hybrid().resumeAbove(reply.getClosed());
-            return Optional.empty();
-        } catch (MetaUnavailableException e) {
-            return Optional.of("it waits for meta. " + e.getMessage());
         }
     }
 

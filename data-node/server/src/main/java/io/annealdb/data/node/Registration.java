@@ -15,6 +15,8 @@ import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How a node joins its cluster at each start: it looks whether the folder is its own and of this
@@ -22,6 +24,8 @@ import java.util.Optional;
  * joined before starts from its last image.
  */
 public final class Registration {
+    private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
+
     /** What the node is from now on. */
     public record Joined(NodeId node, String clusterId, int incarnation, boolean countedByMeta) {}
 
@@ -130,6 +134,15 @@ public final class Registration {
                             + ImageCache.FILE);
         }
         images.checkHistory(images.image(), image);
+        if (before.isEmpty() && isKnownWithAnotherFolder(image)) {
+            LOG.warn(
+                    "Node {} has had another data folder. It goes on with the empty {}, as after"
+                            + " a lost disk, and other owners fill it. If its volume is merely not"
+                            + " mounted, stop the node at once: what the old folder alone holds"
+                            + " counts as lost.",
+                    self.name(),
+                    folder);
+        }
         MetaReply reply =
                 meta.execute(
                         MetaCommand.newBuilder()
@@ -156,6 +169,12 @@ public final class Registration {
         String clusterId = images.image().clusterId();
         keep(new NodeRecord(self.name(), clusterId, node.value(), starts(before)));
         return new Joined(node, clusterId, reply.getIncarnation(), true);
+    }
+
+    private boolean isKnownWithAnotherFolder(ClusterImage image) {
+        return image.dataNode(self.name())
+                .filter(node -> !node.folderId().equals(self.folderId()))
+                .isPresent();
     }
 
     private static int starts(Optional<NodeRecord> before) {

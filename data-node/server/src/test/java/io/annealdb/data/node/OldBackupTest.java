@@ -2,8 +2,10 @@ package io.annealdb.data.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.data.peer.OwedCopy;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.WriteOutcome;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
@@ -57,5 +59,25 @@ class OldBackupTest {
                 .write("db", null, RealCluster.rows("m v=1 " + T0), Consistency.ONE);
         cluster.start(3);
         assertThat(shard().health()).isEqualTo(ShardHealth.WHOLE);
+    }
+
+    @Test
+    void aCopyThatHasMissedWritesIsOwedUntilARepairHasComparedIt() throws Exception {
+        cluster.time.pass(Duration.ofSeconds(1));
+        Backup withOnePoint = cluster.disk(3).backUp();
+        cluster.time.pass(Duration.ofMinutes(1));
+        cluster.crash(3);
+        cluster.start(3);
+        assertThat(cluster.node(3).writes.debts.debts()).as("an ordinary restart").isEmpty();
+
+        cluster.crash(3);
+        cluster.disk(3).putBack(withOnePoint);
+        cluster.start(3);
+        cluster.crash(3);
+        cluster.start(3);
+
+        assertThat(shard().health()).isEqualTo(ShardHealth.WHOLE);
+        assertThat(cluster.node(3).writes.debts.copies())
+                .containsExactly(new OwedCopy(new ShardId(1), new NodeId(3)));
     }
 }

@@ -236,6 +236,7 @@ final class SimulatedNode {
         InstantSource steady = sabotage.steady(() -> DAWN.plusNanos(world.events.now()), clock);
         ClusterTime time = new ClusterTime(clock, steady, offMax);
         Engine engine = LocalEngine.open(storage, folder, steady, born, metrics);
+        engine.awaitNewest();
         Engine watched = sabotage.engine(WatchedStorage.around(engine, this, copies));
         HybridClock hybrid =
                 new HybridClock(

@@ -51,7 +51,7 @@ final class WatchedStorage {
             return watched(shard);
         } else if (call.is("shard")) {
             return ((Optional<?>) answer).map(shard -> watched((Shard) shard));
-        } else if (call.is("shards")) {
+        } else if (call.is("shards") || call.is("loadedShards")) {
             return ((List<?>) answer).stream().map(shard -> watched((Shard) shard)).toList();
         }
         return answer;

@@ -17,6 +17,9 @@ import java.util.function.DoubleSupplier;
  * All shards of one data folder. It remembers, outside the shards' folders, every shard that it has
  * held ({@code shards.log}), so that a folder that is gone is a {@link ShardHealth#MISSING missing}
  * shard and never an empty one (rules.md O2). All methods may be called from any thread.
+ *
+ * <p>Just after a start most shards are <em>pending</em>: their logs are not replayed yet. A method
+ * that returns a shard loads it first, unless it says that it never waits.
  */
 public interface Engine extends Closeable {
     /** The random id of this data folder, kept in {@code node.id}; meta knows it. */
@@ -59,6 +62,27 @@ public interface Engine extends Closeable {
     /** Every shard that this folder has held and that was not dropped, but for those unopened. */
     List<Shard> shards();
 
+    /** Those of {@link #shards} that are not pending; never waits. */
+    List<Shard> loadedShards();
+
+    /**
+     * Returns once the newest shards are loaded, which writes and dashboards want first, and those
+     * that are known not to be whole.
+     */
+    void awaitNewest();
+
+    /** How many are pending. */
+    int pendingCount();
+
+    /** Whether {@link #shard} would have to load it first. */
+    boolean isPending(ShardId id);
+
+    /** Of a shard that is pending, or that {@link #shard} returns at once; never waits. */
+    Optional<ShardSpec> spec(ShardId id);
+
+    /** Of all shards of this folder, also those pending or unopened; never waits. */
+    List<ShardSpec> specs();
+
     /** By database: how many series its shards in this folder hold, or held a moment ago. */
     Map<String, Integer> seriesCounts();
 
@@ -70,7 +94,8 @@ public interface Engine extends Closeable {
 
     /**
      * Shards that cannot be opened now, each with the reason: a later version wrote them, or the
-     * disk refuses. Nothing of them is changed; {@link #openOrCreate} tries again.
+     * disk refuses. Nothing of them is changed; {@link #openOrCreate} tries again. Never waits, so
+     * a pending shard is not among them yet.
      */
     Map<ShardSpec, String> unopened();
 

@@ -110,7 +110,7 @@ public final class SwimMembership implements Membership {
         }
     }
 
-    private static IllegalStateException failure(InetSocketAddress bind, Exception e) {
+    static IllegalStateException failure(InetSocketAddress bind, Exception e) {
         return new IllegalStateException(
                 "gossip cannot start at "
                         + bind

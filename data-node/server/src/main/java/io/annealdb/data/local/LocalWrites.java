@@ -17,7 +17,6 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
-import io.annealdb.points.TimeRange;
 import io.annealdb.points.time.HybridClock;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FreshOutcome;
@@ -254,18 +253,23 @@ public final class LocalWrites implements ReplicaStore {
                 : intoNewerShards(database.get().name(), sent);
     }
 
+    private List<Shard> newerShards(String database, ShardDelete sent) {
+        Delete delete = sent.delete();
+        return engine.specs().stream()
+                .filter(spec -> spec.database().equals(database))
+                .filter(spec -> spec.id().value() >= sent.shardsBelow())
+                .filter(spec -> delete.minTime() < spec.grid().range().end())
+                .filter(spec -> delete.maxTime() >= spec.grid().range().start())
+                .flatMap(spec -> engine.shard(spec.id()).stream())
+                .toList();
+    }
+
     /** Those that the coordinator did not know; one made after this begins with what is kept. */
     private ReplicaReply intoNewerShards(String database, ShardDelete sent) throws IOException {
         Delete delete = sent.delete();
         long above = 0;
-        for (Shard shard : engine.shards()) {
-            TimeRange range = shard.spec().grid().range();
-            boolean meant =
-                    shard.spec().database().equals(database)
-                            && shard.spec().id().value() >= sent.shardsBelow()
-                            && delete.minTime() < range.end()
-                            && delete.maxTime() >= range.start();
-            if (!meant || shard.deletes().contains(delete)) {
+        for (Shard shard : newerShards(database, sent)) {
+            if (shard.deletes().contains(delete)) {
                 continue;
             }
             if (!sent.fresh()) {

@@ -206,7 +206,7 @@ public final class OwnedShards {
     }
 
     private boolean holds(ShardId id) {
-        return engine.shard(id).isPresent()
+        return engine.spec(id).isPresent()
                 || engine.dropped().contains(id)
                 || engine.unopened().keySet().stream().anyMatch(spec -> spec.id().equals(id));
     }
@@ -261,7 +261,7 @@ public final class OwnedShards {
         for (ShardPlace place : placed) {
             ShardId id = place.shard().id();
             if (isFilledAt(self, image, id)
-                    && engine.shard(id).isEmpty()
+                    && engine.spec(id).isEmpty()
                     && ++filled > FILLED_AT_ONCE) {
                 toFill.add(id);
             } else {
@@ -285,7 +285,9 @@ public final class OwnedShards {
     private boolean opens(ClusterImage image, ShardPlace place) {
         try {
             releaseIfRenamed(place);
-            open(image, place);
+            if (!engine.isPending(place.shard().id())) {
+                open(image, place);
+            }
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.error("shard {} cannot be opened: {}", place.shard().id(), e.toString());
@@ -299,7 +301,7 @@ public final class OwnedShards {
      */
     private boolean mayHoldDropped(ClusterImage before, ClusterImage image) {
         return (dropsUnchecked || hasLostShards(before, image))
-                && unowned.heldHere().size() != image.copiesOn(self);
+                && engine.specs().size() != image.copiesOn(self);
     }
 
     private static boolean hasLostShards(ClusterImage before, ClusterImage image) {
@@ -318,7 +320,7 @@ public final class OwnedShards {
         try {
             engine.begin(
                     placed.stream()
-                            .filter(place -> engine.shard(place.shard().id()).isEmpty())
+                            .filter(place -> engine.spec(place.shard().id()).isEmpty())
                             .filter(place -> !isLost(image, place))
                             .map(OwnedShards::spec)
                             .toList());
@@ -348,8 +350,7 @@ public final class OwnedShards {
     /** What was dropped may be brought back under another name before this node has seen either. */
     private void releaseIfRenamed(ShardPlace place) throws IOException {
         ShardId id = place.shard().id();
-        if (engine.shard(id)
-                .map(Shard::spec)
+        if (engine.spec(id)
                 .filter(spec -> place.shard().broughtBack() || spec.database().equals(REOPENED))
                 .filter(
                         spec ->
@@ -372,7 +373,7 @@ public final class OwnedShards {
                 engine.unopened().keySet().stream().map(ShardSpec::id).collect(Collectors.toSet());
         return image.shardsOf(self).stream()
                 .map(place -> place.shard().id())
-                .filter(id -> engine.shard(id).isEmpty() && !unopened.contains(id))
+                .filter(id -> engine.spec(id).isEmpty() && !unopened.contains(id))
                 .filter(id -> !isFilledAt(self, image, id)) // it begins as missing in any case
                 .mapToLong(ShardId::value)
                 .min()

@@ -6,8 +6,6 @@ import io.annealdb.points.ShardId;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.ShardSpec;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -50,7 +48,7 @@ final class UnownedShards {
     boolean drop(ClusterImage image) {
         Set<String> held = new TreeSet<>(engine.seriesCounts().keySet()); // also without a shard
         int dropped = 0;
-        for (ShardSpec spec : heldHere()) {
+        for (ShardSpec spec : engine.specs()) {
             held.add(spec.database());
             // An image from before the shard's record does not name it either.
             if (image.hasDropped(spec.id())) {
@@ -61,7 +59,8 @@ final class UnownedShards {
             }
         }
         held.removeAll(image.databases().stream().map(db -> db.name()).collect(Collectors.toSet()));
-        held.removeAll(heldHere().stream().map(ShardSpec::database).collect(Collectors.toSet()));
+        held.removeAll(
+                engine.specs().stream().map(ShardSpec::database).collect(Collectors.toSet()));
         for (String database : held) {
             try {
                 engine.dropDatabase(database);
@@ -74,7 +73,7 @@ final class UnownedShards {
 
     /** Whether this node holds a shard that meta has dropped. */
     boolean holdsDropped(ClusterImage image) {
-        return heldHere().stream().anyMatch(spec -> image.hasDropped(spec.id()));
+        return engine.specs().stream().anyMatch(spec -> image.hasDropped(spec.id()));
     }
 
     /** False if the disk refuses: the next image is a reason to try again. */
@@ -124,13 +123,6 @@ final class UnownedShards {
         return false;
     }
 
-    /** All shards of this folder that are not set aside. */
-    List<ShardSpec> heldHere() {
-        List<ShardSpec> all = new ArrayList<>(engine.unopened().keySet());
-        engine.shards().forEach(shard -> all.add(shard.spec()));
-        return all;
-    }
-
     /** Whether it has stopped after so many. */
     private boolean dropOrphans(ClusterImage image, int most) {
         int removed = 0;
@@ -170,7 +162,7 @@ final class UnownedShards {
      */
     boolean holdsOrphans(ClusterImage image) {
         return image.dataNode(self).isPresent()
-                && heldHere().stream().anyMatch(spec -> isOrphan(image, spec.id()));
+                && engine.specs().stream().anyMatch(spec -> isOrphan(image, spec.id()));
     }
 
     private boolean isOrphan(ClusterImage image, ShardId id) {
@@ -186,7 +178,7 @@ final class UnownedShards {
      *     here since would not be owned yet
      */
     void setAsideOrphans(ClusterImage confirmed) {
-        for (ShardSpec spec : heldHere()) {
+        for (ShardSpec spec : engine.specs()) {
             if (isOrphan(confirmed, spec.id())) {
                 try {
                     engine.setAside(spec.id());

@@ -91,7 +91,7 @@ public final class NodeStatistics {
                                                 new TreeMap<>(Map.of("database", database)),
                                                 new TreeMap<>(
                                                         Map.of("numSeries", (long) series)))));
-        engine.shards().forEach(shard -> all.add(shard(shard)));
+        engine.loadedShards().forEach(shard -> all.add(shard(shard)));
         all.sort(java.util.Comparator.comparing(Statistic::name));
         return all;
     }

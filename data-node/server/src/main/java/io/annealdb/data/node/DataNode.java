@@ -8,8 +8,8 @@ import com.sun.management.OperatingSystemMXBean;
 import io.annealdb.data.disk.DiskMonitor;
 import io.annealdb.data.disk.OwnDisk;
 import io.annealdb.data.disk.WatchedDirectory;
-import io.annealdb.data.gossip.Membership;
 import io.annealdb.data.gossip.SwimMembership;
+import io.annealdb.data.gossip.SwimStart;
 import io.annealdb.data.http.HttpServer;
 import io.annealdb.data.http.console.ClusterRepairs;
 import io.annealdb.data.monitor.ProcessMetrics;
@@ -213,6 +213,7 @@ public final class DataNode implements Closeable {
         opened.keep(() -> finishWrites(config.cluster().writeTimeout()));
         meta.learn(parts.images().image());
         parts.images().onChange(meta::learn);
+        engine.awaitNewest();
         parts.start();
         GrpcPeers peers = (GrpcPeers) parts.peers();
         opened.keep(
@@ -252,13 +253,14 @@ public final class DataNode implements Closeable {
                         identity,
                         scheduler,
                         List.of(() -> ServerInterceptors.intercept(service, gate))));
-        if (gossip.enabled()) {
-            parts.follow(
-                    listener -> opened.keep(startSwim(swimHost, swim, security.tls(), listener)));
-        }
+        Optional<SwimStart> swimStart =
+                gossip.enabled()
+                        ? Optional.of(prepareSwim(swimHost, swim, security.tls()))
+                        : Optional.empty();
         HttpServer api =
                 ClientSide.serve(
                         around, parts, http, repairs, () -> trouble(disk, scheduler), opened);
+        swimStart.ifPresent(prepared -> scheduler.execute(prepared::start));
         if (config.cluster().warmsUp()) {
             warmUp(() -> api.requests() + answers.calls(), steady, scheduler);
         }
@@ -324,21 +326,17 @@ public final class DataNode implements Closeable {
         }
     }
 
-    private SwimMembership startSwim(
-            String host,
-            InetSocketAddress bind,
-            Optional<ClusterTls> tls,
-            Membership.Listener listener) {
+    private SwimStart prepareSwim(String host, InetSocketAddress bind, Optional<ClusterTls> tls) {
         List<String> seeds =
                 parts.image().dataNodes().stream()
                         .filter(node -> !node.id().equals(parts.self()))
                         .map(DataNodeInfo::gossipAddress)
                         .filter(address -> !address.isEmpty())
                         .toList();
-        return SwimMembership.start(
+        SwimMembership.Settings settings =
                 new SwimMembership.Settings(
-                        parts.image().clusterId(), parts.self(), host, bind, seeds, tls),
-                listener);
+                        parts.image().clusterId(), parts.self(), host, bind, seeds, tls);
+        return parts.follow(listener -> opened.keep(SwimStart.prepare(settings, listener)));
     }
 
     /**

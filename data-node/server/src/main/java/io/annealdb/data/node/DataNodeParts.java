@@ -105,6 +105,7 @@ public final class DataNodeParts implements Closeable {
                         images,
                         shards,
                         around.engine(),
+                        adoption,
                         peers,
                         writes.debts,
                         around.steady(),
@@ -161,7 +162,8 @@ public final class DataNodeParts implements Closeable {
                         writes,
                         around.engine(),
                         shard -> OwnedShards.isFilledAt(self, images.image(), shard),
-                        new RootsInTime(around.scheduler(), repair::root, STATUS_MAX),
+                        new RootsInTime(
+                                around.scheduler(), around.engine(), repair::root, STATUS_MAX),
                         watch,
                         gossip);
         NodeGauges.register(

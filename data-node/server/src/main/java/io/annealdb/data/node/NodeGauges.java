@@ -61,7 +61,7 @@ final class NodeGauges {
     }
 
     private static long count(Engine engine, ShardHealth health) {
-        return engine.shards().stream().filter(shard -> shard.health() == health).count();
+        return engine.loadedShards().stream().filter(shard -> shard.health() == health).count();
     }
 
     /** Of the disk that holds a folder. */

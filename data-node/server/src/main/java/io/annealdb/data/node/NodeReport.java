@@ -88,7 +88,7 @@ final class NodeReport {
                         .setClockAheadMillis(wall.ahead().toMillis());
         writes.hints.status().forEach(queue -> out.addHints(encode(queue)));
         writes.debts.debts().forEach(debt -> out.addDebts(encode(debt)));
-        roots.of(engine.shards()).forEach(out::addShards);
+        roots.all().forEach(out::addShards);
         engine.unopened().forEach((spec, why) -> out.addShards(encode(spec.id(), unopened(why))));
         if (disk.trouble().isEmpty()) {
             aside(engine::orphans, "an orphan, set aside").forEach(out::addShards);
@@ -177,7 +177,7 @@ final class NodeReport {
                                         || disk.failure().isPresent());
         writes.hints.status().forEach(queue -> out.addHints(encode(queue)));
         writes.debts.debts().forEach(debt -> out.addDebts(encode(debt)));
-        for (Shard shard : engine.shards()) {
+        for (Shard shard : engine.loadedShards()) {
             if (shard.health() != ShardHealth.WHOLE && !filling.test(shard.spec().id())) {
                 out.addTroubled(RootsInTime.withoutRoot(shard));
             }

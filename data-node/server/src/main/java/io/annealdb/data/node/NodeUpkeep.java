@@ -97,6 +97,7 @@ final class NodeUpkeep implements Closeable {
 
     private void tidy() {
         repair.closeIdle();
+        adoption.resume();
         keptDeletes.run();
         held.tell(images.image());
         hints.follow(images.image());

@@ -80,7 +80,7 @@ final class OwnNews {
     }
 
     synchronized Optional<Rumour> load() {
-        List<Shard> shards = engine.shards();
+        List<Shard> shards = engine.loadedShards();
         NodeLoadProto now =
                 NodeLoadProto.newBuilder()
                         .setPointsPerSecond(points.getOneMinuteRate())
@@ -133,7 +133,7 @@ final class OwnNews {
     private Map<ShardId, Long> sumUp(Consumer<Rumour> tell) {
         Map<ShardId, Long> roots = new HashMap<>();
         List<Shard> shards =
-                engine.shards().stream()
+                engine.loadedShards().stream()
                         .filter(shard -> shard.health() == ShardHealth.WHOLE && rests(shard))
                         .toList();
         Map<ShardId, Stamp> written = new HashMap<>();

@@ -6,12 +6,15 @@ import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.ShardHealthProto;
 import io.annealdb.proto.ShardRootProto;
 import io.annealdb.repair.owner.OwnerRoot;
+import io.annealdb.storage.Engine;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,43 +27,58 @@ import java.util.function.Function;
  */
 final class RootsInTime {
     private final Scheduler scheduler;
+    private final Engine engine;
     private final Function<Shard, OwnerRoot> root;
     private final Duration max;
-    private Summing last = new Summing(List.of());
+    private Optional<Summing> last = Optional.empty();
 
     /**
      * @param max who asks waits no longer
      */
-    RootsInTime(Scheduler scheduler, Function<Shard, OwnerRoot> root, Duration max) {
+    RootsInTime(Scheduler scheduler, Engine engine, Function<Shard, OwnerRoot> root, Duration max) {
         this.scheduler = scheduler;
+        this.engine = engine;
         this.root = root;
         this.max = max;
-        last.run();
     }
 
-    List<ShardRootProto> of(List<Shard> shards) {
-        Summing summing = summing(shards);
+    /** Of all shards but those that cannot be opened. */
+    List<ShardRootProto> all() {
+        Summing summing = summing();
         summing.await(max);
-        List<ShardRootProto> told = new ArrayList<>();
-        for (Shard shard : shards) {
-            ShardRootProto summed = summing.done.get(shard.spec().id());
-            told.add(summed == null ? withoutRoot(shard) : summed);
+        List<ShardRootProto> all = new ArrayList<>();
+        for (ShardSpec spec : engine.specs()) {
+            ShardId id = spec.id();
+            if (engine.isPending(id)) {
+                all.add(pending(id));
+            } else {
+                ShardRootProto summed = summing.done.get(id);
+                engine.shard(id)
+                        .ifPresent(shard -> all.add(summed == null ? withoutRoot(shard) : summed));
+            }
         }
-        return told;
+        return all;
     }
 
     /** One at a time: else each look at a large shard would have it summed once more. */
-    private Summing summing(List<Shard> shards) {
-        Summing begun;
+    private Summing summing() {
+        Summing begun = new Summing();
         synchronized (this) {
-            if (last.ended.getCount() > 0) {
-                return last;
+            if (last.isPresent() && last.get().ended.getCount() > 0) {
+                return last.get();
             }
-            begun = new Summing(shards);
-            last = begun;
+            last = Optional.of(begun);
         }
         scheduler.beside(begun);
         return begun;
+    }
+
+    /** Whole, as far as is known: the others are loaded before the node serves. */
+    private static ShardRootProto pending(ShardId id) {
+        return ShardRootProto.newBuilder()
+                .setShardId(id.value())
+                .setHealth(ShardHealthProto.WHOLE)
+                .build();
     }
 
     static ShardRootProto withoutRoot(Shard shard) {
@@ -74,18 +92,17 @@ final class RootsInTime {
     }
 
     private final class Summing implements Runnable {
-        private final List<Shard> shards;
         private final Map<ShardId, ShardRootProto> done = new ConcurrentHashMap<>();
         private final CountDownLatch ended = new CountDownLatch(1);
-
-        Summing(List<Shard> shards) {
-            this.shards = shards.stream().sorted(Comparator.comparingLong(Shard::bytes)).toList();
-        }
 
         @Override
         public void run() {
             try {
-                for (Shard shard : shards) {
+                List<Shard> smallestFirst =
+                        engine.shards().stream()
+                                .sorted(Comparator.comparingLong(Shard::bytes))
+                                .toList();
+                for (Shard shard : smallestFirst) {
                     ShardId id = shard.spec().id();
                     done.put(id, RootsCodec.encode(id, root.apply(shard)));
                 }

@@ -1,5 +1,6 @@
 package io.annealdb.data.repair;
 
+import com.google.common.util.concurrent.Striped;
 import io.annealdb.image.CertificateChanges;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.GroupChanges;
@@ -8,21 +9,24 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardCertificate;
+import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.Fence;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
+import io.annealdb.storage.ShardSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,15 +41,24 @@ public final class Adoption {
 
     private final NodeId self;
     private final Engine engine;
-    private final Map<ShardId, ShardCertificate> seen = new HashMap<>(); // guarded by this
+    private final Map<ShardId, ShardCertificate> seen = new ConcurrentHashMap<>();
 
-    /** Shards whose certificate is to be looked at. Guarded by this, as is the next one. */
+    /** Shards whose certificate is to be looked at. Guarded by this, as are the next two. */
     private final Set<ShardId> awaited = new TreeSet<>();
+
+    /** Shards that may have the fence of a repair that is over. */
+    private final Set<ShardId> fenced = new TreeSet<>();
 
     private ClusterImage followed = ClusterImage.EMPTY;
 
     /** What copies here could not adopt; a reset may have taken them there since. */
     private final Map<ShardId, ShardCertificate> missed = new ConcurrentHashMap<>();
+
+    /** Certificates of shards that were pending in the engine: their first use adopts them. */
+    private final Map<ShardId, ShardCertificate> postponed = new ConcurrentHashMap<>();
+
+    /** Held while a shard adopts, so that the outcome of the newest certificate stands. */
+    private final Striped<Lock> adopting = Striped.lock(16);
 
     public Adoption(NodeId self, Engine engine) {
         this.self = self;
@@ -70,25 +83,67 @@ public final class Adoption {
                         come.ifPresent(
                                 group -> group.shards().forEach(shard -> awaited.add(shard.id()))));
         awaited.removeIf(shard -> isDone(shard, image));
-        fenced(before, image).forEach(shard -> liftIfOver(shard, image));
+        fenced.addAll(mayBeFenced(before, image));
+        fenced.removeIf(this::isFenceChecked);
+    }
+
+    /** Goes on with the shards that the last image has found pending; to be called now and then. */
+    public synchronized void resume() {
+        awaited.removeIf(shard -> postponed.containsKey(shard) && isDone(shard, followed));
+        fenced.removeIf(this::isFenceChecked);
+    }
+
+    /** To be called before a copy says how far it has settled, or takes something late. */
+    void adoptPostponed(Shard shard) {
+        ShardId id = shard.spec().id();
+        if (postponed.containsKey(id)) {
+            adoptInTurn(shard, () -> Optional.ofNullable(postponed.get(id)));
+        }
+    }
+
+    private boolean isFenceChecked(ShardId id) {
+        if (engine.isPending(id)) {
+            return false;
+        }
+        engine.shard(id).ifPresent(this::liftIfOver);
+        return true;
     }
 
     private boolean isDone(ShardId id, ClusterImage image) {
         Optional<ShardCertificate> certificate = image.certificate(id);
         boolean owned = image.shard(id).flatMap(place -> place.shard().owner(self)).isPresent();
         if (!owned || certificate.isEmpty() || certificate.get().equals(seen.get(id))) {
+            postponed.remove(id);
             return true;
         }
-        Optional<Shard> shard = engine.shard(id);
-        if (shard.isEmpty() || !adopt(shard.get(), certificate.get())) {
+        if (engine.isPending(id)) {
+            postponed.put(id, certificate.get());
             return false;
         }
-        seen.put(id, certificate.get());
-        return true;
+        return engine.shard(id).filter(shard -> adoptInTurn(shard, () -> certificate)).isPresent();
+    }
+
+    /**
+     * @param due the certificate, if any is still to be looked at when the shard's turn has come
+     * @return false if the disk has failed
+     */
+    private boolean adoptInTurn(Shard shard, Supplier<Optional<ShardCertificate>> due) {
+        ShardId id = shard.spec().id();
+        Lock lock = adopting.get(id);
+        lock.lock();
+        try {
+            Optional<ShardCertificate> certificate = due.get();
+            Optional<ShardCertificate> examined = certificate.filter(some -> adopt(shard, some));
+            examined.ifPresent(some -> seen.put(id, some));
+            postponed.remove(id);
+            return examined.equals(certificate);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Shards that may have the fence of a repair that has ended since an earlier image. */
-    private Collection<Shard> fenced(ClusterImage before, ClusterImage image) {
+    private List<ShardId> mayBeFenced(ClusterImage before, ClusterImage image) {
         Map<Long, RepairJob> jobs = new TreeMap<>();
         before.repairs().forEach(job -> jobs.put(job.id(), job));
         jobs.values().removeIf(job -> job.state().ended());
@@ -97,30 +152,29 @@ public final class Adoption {
                 .forEach(job -> jobs.put(job.id(), job));
         for (long id = before.next().repair(); id < image.next().repair(); id++) {
             if (!jobs.containsKey(id)) {
-                return engine.shards(); // begun, ended and forgotten meanwhile
+                // It has begun, ended and been forgotten meanwhile.
+                return engine.specs().stream().map(ShardSpec::id).toList();
             }
         }
         return jobs.values().stream()
                 .filter(job -> Admission.over(image, job.name()))
                 .flatMap(job -> job.shards().stream())
-                .flatMap(repair -> engine.shard(repair.shard()).stream())
+                .map(ShardRepair::shard)
                 .toList();
     }
 
     /**
-     * Takes away the fence of a shard whose repair is over, by the last image that was followed.
+     * Takes away the fence of a shard whose repair is over, by the last image that was followed. It
+     * may have ended without this node being notified.
      *
      * @return whether there was one
      */
     public synchronized boolean liftIfOver(Shard shard) {
-        return liftIfOver(shard, followed);
-    }
-
-    /** A fence whose repair ended without this node being notified bars nothing useful. */
-    private static boolean liftIfOver(Shard shard, ClusterImage image) {
+        Optional<Fence> before = shard.settling().fence();
+        adoptPostponed(shard);
         Optional<Fence> fence = shard.settling().fence();
-        if (fence.isEmpty() || !Admission.over(image, fence.get().repairId())) {
-            return false;
+        if (fence.isEmpty() || !Admission.over(followed, fence.get().repairId())) {
+            return !fence.equals(before);
         }
         try {
             shard.settling().liftFence(fence.get().repairId());
@@ -164,6 +218,7 @@ public final class Adoption {
      * none. One that has just come and was not looked at yet is not among them.
      */
     public Optional<ShardCertificate> missed(Shard shard) {
+        adoptPostponed(shard);
         return Optional.ofNullable(missed.get(shard.spec().id()))
                 .filter(certificate -> !reached(shard, certificate));
     }

@@ -19,8 +19,11 @@ final class OwnCopies {
     private final ImageCache images;
     private final OwnedShards shards;
     private final Engine engine;
+    private final Adoption adoption;
 
-    OwnCopies(NodeId self, ImageCache images, OwnedShards shards, Engine engine) {
+    OwnCopies(
+            NodeId self, ImageCache images, OwnedShards shards, Engine engine, Adoption adoption) {
+        this.adoption = adoption;
         this.self = self;
         this.images = images;
         this.shards = shards;
@@ -64,7 +67,9 @@ final class OwnCopies {
         if (place.isEmpty() || place.get().shard().owner(self).isEmpty()) {
             return Optional.empty(); // dropped, or an orphan: never a source
         }
-        return Optional.of(shards.open(image, place.get()));
+        Shard shard = shards.open(image, place.get());
+        adoption.adoptPostponed(shard);
+        return Optional.of(shard);
     }
 
     /**

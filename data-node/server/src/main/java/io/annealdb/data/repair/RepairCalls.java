@@ -88,6 +88,7 @@ public final class RepairCalls implements Closeable {
             ImageCache images,
             OwnedShards shards,
             Engine engine,
+            Adoption adoption,
             Peers peers,
             DebtLedger debts,
             InstantSource clock,
@@ -96,7 +97,7 @@ public final class RepairCalls implements Closeable {
             Consumer<ShardId> filled,
             MetricRegistry metrics) {
         this.self = self;
-        this.copies = new OwnCopies(self, images, shards, engine);
+        this.copies = new OwnCopies(self, images, shards, engine, adoption);
         this.roots = new OwnRoots(self, copies, images, clock.instant());
         this.admission = new Admission(images);
         this.engine = engine;

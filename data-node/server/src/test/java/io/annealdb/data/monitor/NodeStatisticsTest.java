@@ -21,7 +21,9 @@ class NodeStatisticsTest {
                         Engine.class.getClassLoader(),
                         new Class<?>[] {Engine.class},
                         (proxy, method, arguments) ->
-                                method.getName().equals("shards") ? List.of() : Map.of("db", 7));
+                                method.getName().equals("loadedShards")
+                                        ? List.of()
+                                        : Map.of("db", 7));
     }
 
     private Statistic one(String name) {

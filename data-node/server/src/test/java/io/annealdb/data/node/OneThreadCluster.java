@@ -119,6 +119,11 @@ final class OneThreadCluster {
         return this;
     }
 
+    /** Nodes that start from now on leave all their shards pending for some seconds. */
+    void loadNoShardAtStart() {
+        options = new TestOptions().manyShards(0, 0).build();
+    }
+
     /** Nodes that start from now on tell each other rumours. */
     OneThreadCluster gossiping() {
         gossip = true;

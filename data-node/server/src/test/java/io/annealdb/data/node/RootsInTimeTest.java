@@ -22,7 +22,6 @@ import io.annealdb.storage.engine.LocalEngine;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,16 +61,19 @@ class RootsInTimeTest {
                                 time,
                                 new MetricRegistry());
                 ThreadScheduler threads = new ThreadScheduler("roots")) {
-            List<Shard> shards = List.of(shard(engine, 1), shard(engine, 2));
-            RootsInTime hurried = new RootsInTime(threads, this::root, Duration.ofMillis(1));
+            shard(engine, 1);
+            shard(engine, 2);
+            RootsInTime hurried =
+                    new RootsInTime(threads, engine, this::root, Duration.ofMillis(1));
 
-            assertThat(hurried.of(shards).get(1).getRoot()).isEmpty();
-            assertThat(hurried.of(shards).get(1).getHealth()).isEqualTo(ShardHealthProto.WHOLE);
+            assertThat(hurried.all().get(1).getRoot()).isEmpty();
+            assertThat(hurried.all().get(1).getHealth()).isEqualTo(ShardHealthProto.WHOLE);
             assertThat(summed.get()).as("looks share one sum").isLessThanOrEqualTo(2);
 
             large.countDown();
-            RootsInTime patient = new RootsInTime(threads, this::root, Duration.ofMinutes(1));
-            assertThat(patient.of(shards))
+            RootsInTime patient =
+                    new RootsInTime(threads, engine, this::root, Duration.ofMinutes(1));
+            assertThat(patient.all())
                     .extracting(ShardRootProto::getRoot)
                     .allMatch(root -> !root.isEmpty());
         }

@@ -168,9 +168,21 @@ class SettlingTest {
         cluster.crash(3);
         certify(at, root);
         cluster.start(3);
-        pass(1);
+        pass(11);
         assertThat(shard(3).settling().settled())
                 .isEqualTo(SettledCells.NONE.adopt(at, CellSet.NONE));
+    }
+
+    @Test
+    void aShardThatIsPendingAtTheStartAdoptsBeforeItAnswersARepair() throws Exception {
+        long at = leastClosed();
+        ShardRoot root = ask(3, at, "r-1").root();
+        cluster.crash(3);
+        certify(at, root);
+        cluster.loadNoShardAtStart();
+        cluster.start(3);
+        assertThat(cluster.engine(3).isPending(SHARD)).isTrue();
+        assertThat(ask(3, 0, "").settling().highest()).isEqualTo(at);
     }
 
     /** As in a node that meta reaches, but that does not reach meta. */

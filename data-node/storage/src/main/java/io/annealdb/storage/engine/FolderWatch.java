@@ -5,7 +5,6 @@ import io.annealdb.storage.log.Journal;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
 import java.io.IOException;
-import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +21,7 @@ final class FolderWatch {
 
     private final FolderIdentity identity;
     private final Journal journal;
-    private final Collection<HeldShard> shards;
+    private final HeldShards shards;
     private final ShardOwner owner;
     private final StorageMetrics metrics;
     private int turn;
@@ -31,7 +30,7 @@ final class FolderWatch {
     FolderWatch(
             FolderIdentity identity,
             Journal journal,
-            Collection<HeldShard> shards,
+            HeldShards shards,
             ShardOwner owner,
             StorageMetrics metrics) {
         this.identity = identity;
@@ -69,7 +68,7 @@ final class FolderWatch {
         if (turn == 0) {
             failure.of(identity::repair);
         }
-        for (HeldShard shard : shards) {
+        for (HeldShard shard : shards.loaded()) {
             if (shard.spec().id().value() % LOOKS_PER_ROUND == turn) {
                 failure.of(shard.scrub()::checkPresence);
             }
@@ -87,7 +86,7 @@ final class FolderWatch {
                         + " block files, and nothing is lost.",
                 Journal.FOLDER);
         FirstFailure failure = new FirstFailure();
-        shards.forEach(shard -> failure.of(shard::flush));
+        shards.all().forEach(shard -> failure.of(shard::flush));
         failure.rethrow();
     }
 }

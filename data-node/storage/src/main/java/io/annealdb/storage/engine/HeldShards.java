@@ -1,7 +1,6 @@
 package io.annealdb.storage.engine;
 
 import io.annealdb.points.ShardId;
-import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
@@ -22,15 +21,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The shards that a folder holds, made, brought back and opened; those that cannot be opened are
- * tried again after a while. Changed under the engine's lock alone, once it has started; who looks
- * a shard up needs none.
+ * tried again after a while. Changed under the engine's lock, and by the loading of {@link
+ * PendingShards}; looking a shard up needs no lock.
  */
 final class HeldShards {
     private static final Logger LOG = LoggerFactory.getLogger(HeldShards.class);
@@ -50,6 +51,9 @@ final class HeldShards {
     /** Threads that help to open shards at a start; each holds a log in memory. */
     private static final int OPENING_HELPERS = 3;
 
+    /** Until then older shards are loaded on demand only: the rest of the node is starting. */
+    private static final Duration LOAD_OLDER_AFTER = Duration.ofSeconds(3);
+
     /** The newest shards, which writes and dashboards want first. */
     static final int OPENED_AT_START = 8;
 
@@ -65,7 +69,14 @@ final class HeldShards {
     private final Databases databases;
     private final Map<ShardId, HeldShard> shards = new ConcurrentSkipListMap<>();
     private final Map<ShardId, Unopened> unopened = new ConcurrentSkipListMap<>();
+    private final PendingShards pending = new PendingShards(this::loadListed);
+    private final Runnable replayed;
+    private volatile Set<ShardId> newest = Set.of();
+    private Scheduler.Task loadOlder = () -> {};
 
+    /**
+     * @param replayed is called after a helper has loaded a shard, whose rows may be in a cache
+     */
     HeldShards(
             EngineOptions options,
             Directory root,
@@ -73,7 +84,9 @@ final class HeldShards {
             ShardList list,
             Journal journal,
             DroppedFolders dropped,
-            Databases databases) {
+            Databases databases,
+            Runnable replayed) {
+        this.replayed = replayed;
         this.options = options;
         this.root = root;
         this.clock = clock;
@@ -84,8 +97,36 @@ final class HeldShards {
         this.databases = databases;
     }
 
+    /** Loads it if it is pending. */
     Optional<Shard> get(ShardId id) {
-        return Optional.ofNullable(shards.get(id));
+        return Optional.ofNullable(loaded(id));
+    }
+
+    private HeldShard loaded(ShardId id) {
+        pending.load(id);
+        return shards.get(id);
+    }
+
+    /** Of one that is loaded or pending; never waits. */
+    Optional<ShardSpec> spec(ShardId id) {
+        return pending.spec(id).or(() -> Optional.ofNullable(shards.get(id)).map(Shard::spec));
+    }
+
+    /** Of all: pending, loaded and unopened. Never waits. */
+    List<ShardSpec> specs() {
+        Map<ShardId, ShardSpec> all = new TreeMap<>();
+        pending.specs().forEach(spec -> all.put(spec.id(), spec));
+        unopened.forEach((id, shard) -> all.put(id, shard.entry().spec()));
+        shards.forEach((id, shard) -> all.put(id, shard.spec()));
+        return List.copyOf(all.values());
+    }
+
+    boolean isPending(ShardId id) {
+        return pending.spec(id).isPresent();
+    }
+
+    int pendingCount() {
+        return pending.size();
     }
 
     /**
@@ -94,7 +135,7 @@ final class HeldShards {
     List<HeldShard> get(List<ShardId> ids) throws IOException {
         List<HeldShard> found = new ArrayList<>(ids.size());
         for (ShardId id : ids) {
-            HeldShard shard = shards.get(id);
+            HeldShard shard = loaded(id);
             if (shard == null) {
                 throw new IOException("shard " + id + " is not in this folder");
             }
@@ -103,15 +144,34 @@ final class HeldShards {
         return found;
     }
 
-    /** In the order of their numbers; later ones show in it. */
-    Collection<HeldShard> all() {
+    /** Those that are loaded, in the order of their numbers; later ones show in it. */
+    Collection<HeldShard> loaded() {
         return shards.values();
     }
 
+    /** The same, once none is pending. */
+    Collection<HeldShard> all() {
+        pending.load(spec -> true);
+        return shards.values();
+    }
+
+    /** Returns once no shard of a database is pending. */
+    void load(String database) {
+        pending.load(spec -> spec.database().equals(database));
+    }
+
     List<HeldShard> of(String database) {
+        load(database);
         return shards.values().stream()
                 .filter(shard -> shard.spec().database().equals(database))
                 .toList();
+    }
+
+    /** Whether any shard, in whatever state, is such a one. */
+    boolean holdsAny(Predicate<ShardSpec> wanted) {
+        return pending.specs().stream().anyMatch(wanted)
+                || unopened.values().stream().anyMatch(shard -> wanted.test(shard.entry().spec()))
+                || shards.values().stream().anyMatch(shard -> wanted.test(shard.spec()));
     }
 
     /** Each with the reason why it cannot be opened now. */
@@ -126,9 +186,8 @@ final class HeldShards {
     }
 
     /**
-     * At the start: holds all that are listed, after what unfinished ones have left is gone. Opens
-     * the newest, and those with rows to replay or with anything unusual; {@link ShardChecks} opens
-     * the others later.
+     * At the start: all that are listed are pending, after what unfinished ones have left is gone.
+     * They are loaded in the background, the newest at once.
      */
     void start(Scheduler scheduler) throws IOException {
         try {
@@ -137,33 +196,71 @@ final class HeldShards {
             LOG.warn("What unfinished shards have left is not removed: {}", e.getMessage());
         }
         List<ShardList.Entry> entries = list.entries();
-        journal.keepOnly(entries.stream().map(entry -> entry.spec().id()).toList());
-        openTogether(entries, scheduler);
+        List<ShardId> ids = entries.stream().map(entry -> entry.spec().id()).toList();
+        journal.keepOnly(ids);
+        entries.forEach(pending::add);
+        int opened = Math.min(ids.size(), Math.min(OPENED_AT_START, options.openShardsMax()));
+        newest = Set.copyOf(ids.subList(ids.size() - opened, ids.size()));
+        pending.load(spec -> journal.mayHaveLost(spec.id()));
+        startHelpers(scheduler, Math.min(OPENING_HELPERS, opened), this::isNewest);
+        if (ids.size() > opened) {
+            loadOlder =
+                    scheduler.after(
+                            LOAD_OLDER_AFTER,
+                            () -> startHelpers(scheduler, OPENING_HELPERS, spec -> true));
+        }
     }
 
-    /** Several at a time: replaying a log is work for the processor. */
-    private void openTogether(List<ShardList.Entry> entries, Scheduler scheduler) {
-        int firstOpened = entries.size() - Math.min(OPENED_AT_START, options.openShardsMax());
-        List<Callable<Boolean>> tasks = new ArrayList<>();
-        for (int i = entries.size() - 1; i >= 0; i--) {
-            ShardList.Entry entry = entries.get(i);
-            boolean mayRest = i < firstOpened;
-            tasks.add(() -> opens(entry, mayRest));
-        }
-        SharedWork<Boolean> openings = new SharedWork<>(tasks);
-        for (int helper = 0; helper < Math.min(OPENING_HELPERS, entries.size() - 1); helper++) {
-            scheduler.execute(openings::help);
-        }
-        openings.finish();
+    private boolean isNewest(ShardSpec spec) {
+        return newest.contains(spec.id());
     }
 
-    private boolean opens(ShardList.Entry entry, boolean mayRest) {
+    private boolean isKnownNotWhole(ShardSpec spec) {
+        return list.entry(spec.id())
+                .filter(entry -> entry.health() != ShardHealth.WHOLE)
+                .isPresent();
+    }
+
+    /** As {@link io.annealdb.storage.Engine#awaitNewest}. */
+    void awaitNewest() {
+        pending.load(spec -> isNewest(spec) || isKnownNotWhole(spec));
+    }
+
+    private void startHelpers(Scheduler scheduler, int count, Predicate<ShardSpec> wanted) {
+        for (int helper = 0; helper < count; helper++) {
+            scheduler.execute(() -> pending.help(wanted, replayed));
+        }
+    }
+
+    /** Before the engine closes: shards that are still pending stay on disk as they are. */
+    void stop() {
+        loadOlder.cancel();
+        pending.cancel(
+                entry ->
+                        unopened.put(
+                                entry.spec().id(),
+                                unopened(entry, "the storage engine is closed")));
+    }
+
+    /**
+     * Opens a shard that is among the newest, or has rows to replay or anything unusual; {@link
+     * ShardChecks} opens the others later. Whatever is thrown, it is held or unopened afterwards:
+     * one that is neither would be made anew.
+     */
+    private void loadListed(ShardList.Entry entry) {
+        ShardId id = entry.spec().id();
         try {
-            openHeld(entry, mayRest);
-            return true;
+            openHeld(entry, !isNewest(entry.spec()));
         } catch (IOException e) {
-            LOG.error("The node goes on without shard {}: {}", entry.spec().id(), e.getMessage());
-            return false;
+            LOG.error("The node goes on without shard {}: {}", id, e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("The node goes on without shard {}", id, e);
+        } finally {
+            if (!shards.containsKey(id)) {
+                journal.cannotTake(id);
+                unopened.putIfAbsent(
+                        id, unopened(entry, "shard " + id + " cannot be opened: see the log"));
+            }
         }
     }
 
@@ -185,8 +282,8 @@ final class HeldShards {
                 shard.opened();
                 shard.rest();
             }
-            unopened.remove(id);
             shards.put(id, shard);
+            unopened.remove(id);
             return shard;
         } catch (IOException | UncheckedIOException e) {
             String why =
@@ -240,7 +337,7 @@ final class HeldShards {
         List<ShardList.Entry> begun = new ArrayList<>();
         long place = journal.place();
         for (ShardSpec spec : some) {
-            if (!shards.containsKey(spec.id())
+            if (spec(spec.id()).isEmpty()
                     && !unopened.containsKey(spec.id())
                     && !dropped.holds(spec.id())
                     && mayBegin(spec)) {
@@ -328,6 +425,7 @@ final class HeldShards {
 
     /** Rows of one that could not be opened may be in the journal alone, not in its folders. */
     void openToKeep(ShardId id) throws IOException {
+        pending.load(id);
         Unopened unable = unopened.get(id);
         if (unable != null && journal.mayHold(id)) {
             openHeld(unable.entry());
@@ -337,6 +435,7 @@ final class HeldShards {
     /** Takes a shard out of use; until it is forgotten it counts as unopened. */
     Optional<HeldShard> takeOut(ShardList.Entry entry, String why) {
         ShardId id = entry.spec().id();
+        pending.load(id);
         unopened.put(id, unopened(entry, why));
         return Optional.ofNullable(shards.remove(id));
     }

@@ -137,21 +137,35 @@ public final class LocalEngine implements Engine {
         this.databases = new Databases(this::openDatabase);
         this.shards =
                 new HeldShards(
-                        options, root, clock, identity.shards(), journal, dropped, databases);
+                        options,
+                        root,
+                        clock,
+                        identity.shards(),
+                        journal,
+                        dropped,
+                        databases,
+                        caches::grown);
         this.removal =
                 new ShardRemoval(
                         root, clock, identity.shards(), shards, databases, dropped, orphans, gate);
         this.purgePauses = new PurgePauses(clock);
         this.coldMerges =
                 new ColdMerges(
-                        shards.all(), options.coldAfter(), purgePauses::isPaused, clock, metrics);
-        this.folderWatch = new FolderWatch(identity, journal, shards.all(), owner, metrics);
+                        shards.loaded(),
+                        options.coldAfter(),
+                        purgePauses::isPaused,
+                        clock,
+                        metrics);
+        this.folderWatch = new FolderWatch(identity, journal, shards, owner, metrics);
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
         registry.gauge("storage.series.heap.ratio", () -> (Gauge<Double>) seriesHeap::ratio);
         registry.gauge(
                 "storage.heap.shortage", () -> (Gauge<Integer>) () -> shortage.level().ordinal());
-        registry.gauge("storage.shards", () -> (Gauge<Integer>) shards.all()::size);
+        registry.gauge(
+                "storage.shards",
+                () -> (Gauge<Integer>) () -> shards.loaded().size() + shards.pendingCount());
+        registry.gauge("storage.shards.pending", () -> (Gauge<Integer>) shards::pendingCount);
         registry.gauge("storage.shards.open", () -> (Gauge<Integer>) open::size);
         registry.gauge("storage.compactions.waiting", () -> (Gauge<Integer>) merges::size);
         registry.gauge("storage.journal.bytes", () -> (Gauge<Long>) journal::bytes);
@@ -233,7 +247,6 @@ public final class LocalEngine implements Engine {
 
     private void start() throws IOException {
         shards.start(scheduler);
-        caches.grown();
         rests = scheduler.every(IdleShards.LOOK_EVERY, this::letRest);
         seriesSweeps = scheduler.every(SeriesSweep.INTERVAL, this::sweepSeriesIfDue);
         if (options.limits().freeBytesMin() > 0) {
@@ -260,22 +273,23 @@ public final class LocalEngine implements Engine {
     void sweepSeries(String database) {
         SeriesSweep sweep;
         List<HeldShard> holders;
+        shards.load(database); // not under the lock, which new shards wait for
         synchronized (this) { // no shard is being made
             Optional<DatabaseStore> known = databases.known(database);
             if (known.isEmpty() || closed) {
                 return;
             }
             sweep = known.get().sweep();
-            sweep.begin();
             holders = shards.of(database);
+            sweep.begin();
         }
         sweep.end(holders);
     }
 
     /** Closes the files of shards that nobody uses, and looks after those that rest. */
     void letRest() {
-        IdleShards.close(shards.all(), open, options);
-        ShardChecks.checkSome(shards.all(), metrics);
+        IdleShards.close(shards.loaded(), open, options);
+        ShardChecks.checkSome(shards.loaded(), metrics);
         coldMerges.look();
         gate.lookIfReadOnly();
         folderWatch.look();
@@ -338,6 +352,37 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public List<Shard> loadedShards() {
+        return List.copyOf(shards.loaded());
+    }
+
+    @Override
+    public void awaitNewest() {
+        shards.awaitNewest();
+        caches.grown();
+    }
+
+    @Override
+    public int pendingCount() {
+        return shards.pendingCount();
+    }
+
+    @Override
+    public boolean isPending(ShardId id) {
+        return shards.isPending(id);
+    }
+
+    @Override
+    public Optional<ShardSpec> spec(ShardId id) {
+        return shards.spec(id);
+    }
+
+    @Override
+    public List<ShardSpec> specs() {
+        return shards.specs();
+    }
+
+    @Override
     public Map<ShardSpec, String> unopened() {
         return shards.unopened();
     }
@@ -368,7 +413,7 @@ public final class LocalEngine implements Engine {
     }
 
     private void giveBackHeap() {
-        shards.all().forEach(HeldShard::restForHeap); // not those with rows in memory
+        shards.loaded().forEach(HeldShard::restForHeap); // not those with rows in memory
         for (LocalShard shard : open) {
             try {
                 shard.giveBackHeap();
@@ -455,6 +500,7 @@ public final class LocalEngine implements Engine {
             return;
         }
         closed = true;
+        shards.stop();
         caches.stop();
         shortage.stop();
         idleFlushes.cancel();
@@ -464,7 +510,7 @@ public final class LocalEngine implements Engine {
         roomMaking.cancel();
         FirstFailure failure = new FirstFailure();
         long until = clock.millis() + FLUSHED_AT_STOP.toMillis();
-        for (HeldShard shard : shards.all()) {
+        for (HeldShard shard : shards.loaded()) {
             failure.of(() -> closeShard(shard, until));
         }
         databases.close(failure);

@@ -8,7 +8,6 @@ import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.ShardFolders;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -138,12 +137,29 @@ final class ShardRemoval {
         databases.known(spec.database()).ifPresent(store -> store.sweep().makeDue());
         folders.of(ShardFolders.dataFolder(spec), ShardFolders.logFolder(spec));
         shards.forget(id);
+        removeIfLastOfPolicy(spec);
+    }
+
+    /** A shard without folders makes them at any time, so none of the policy may be held. */
+    private void removeIfLastOfPolicy(ShardSpec gone) throws IOException {
+        if (shards.holdsAny(spec -> samePolicy(spec, gone))) {
+            return;
+        }
+        for (String folder : List.of(ShardFolders.dataFolder(gone), ShardFolders.logFolder(gone))) {
+            String policy = folder.substring(0, folder.lastIndexOf('/'));
+            if (root.list(policy).isEmpty()) {
+                root.remove(policy);
+            }
+        }
+    }
+
+    private static boolean samePolicy(ShardSpec one, ShardSpec other) {
+        return one.database().equals(other.database())
+                && one.retentionPolicy().equals(other.retentionPolicy());
     }
 
     void dropDatabase(String database) throws IOException {
-        List<ShardSpec> held = new ArrayList<>(shards.unopened().keySet());
-        shards.all().forEach(shard -> held.add(shard.spec()));
-        for (ShardSpec spec : held) {
+        for (ShardSpec spec : shards.specs()) {
             if (spec.database().equals(database)) {
                 drop(spec.id());
             }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,14 @@ public final class Journal implements Closeable {
     /** How many shards need a segment. */
     private final TreeMap<Long, Integer> needed = new TreeMap<>();
 
+    /** Shards that were held at the start, and have not been opened since. */
+    private final Set<ShardId> untaken = new HashSet<>();
+
+    /** Those of them that could not be. */
+    private final Set<ShardId> unopenable = new TreeSet<>();
+
+    private final long endAtStart;
+
     private long first; // 0 until one is kept
     private boolean warned; // of shards that were not opened
 
@@ -82,6 +91,7 @@ public final class Journal implements Closeable {
         this.segmentBytes = segmentBytes;
         this.finds = finds;
         this.first = first;
+        this.endAtStart = place(log.activeNumber(), log.activeBytes());
     }
 
     /**
@@ -259,19 +269,38 @@ public final class Journal implements Closeable {
     public synchronized long taken(ShardId shard, long from) {
         List<Found> left = found(shard, from);
         finds.found.remove(shard);
+        untaken.remove(shard);
+        unopenable.remove(shard);
         return left.isEmpty() ? NOTHING : need(segmentOf(left.get(0).place()));
     }
 
     /** Forgets what was found of all shards but these: the others were dropped. */
     public synchronized void keepOnly(Collection<ShardId> held) {
-        finds.found.keySet().retainAll(held);
+        untaken.addAll(held);
+        finds.found.keySet().retainAll(untaken);
+    }
+
+    /** The last place that a shard can know of: until its first opening, the end at the start. */
+    public synchronized long endFor(ShardId shard) {
+        return untaken.contains(shard) ? endAtStart : place();
+    }
+
+    /**
+     * Whether opening has found rows of a shard lost. That is known in memory only, and the next
+     * append or release may remove the evidence: the shard is to be opened before either.
+     */
+    public synchronized boolean mayHaveLost(ShardId shard) {
+        return finds.lostBefore > 0 || finds.lost.containsKey(shard);
     }
 
     /** Whether opening has found rows of a shard, or cannot tell. */
     public synchronized boolean mayHold(ShardId shard) {
-        return finds.lostBefore > 0
-                || finds.found.containsKey(shard)
-                || finds.lost.containsKey(shard);
+        return mayHaveLost(shard) || finds.found.containsKey(shard);
+    }
+
+    /** A shard cannot be opened, so what was found of it stays. */
+    public synchronized void cannotTake(ShardId shard) {
+        unopenable.add(shard);
     }
 
     /** A shard needs that segment no more: its rows are in block files, or it was dropped. */
@@ -293,14 +322,16 @@ public final class Journal implements Closeable {
         for (List<Found> each : finds.found.values()) {
             oldest = Math.min(oldest, segmentOf(each.get(0).place()));
         }
-        if (unheld - oldest > SPARE_SEGMENTS && !warned) {
+        if (unheld - oldest > SPARE_SEGMENTS
+                && !warned
+                && unopenable.stream().anyMatch(finds.found::containsKey)) {
             warned = true;
             LOG.warn(
                     "{} grows, and a start reads all of it into the heap: it holds rows of shards"
                             + " that cannot be opened, {}. Have them opened, or move them to other"
                             + " nodes.",
                     FOLDER,
-                    finds.found.keySet());
+                    unopenable);
         }
         if (first != 0 && oldest > first) {
             firstSegment.keep(oldest);
@@ -325,6 +356,8 @@ public final class Journal implements Closeable {
 
     /** A shard that was never opened is gone. */
     public synchronized void forget(ShardId shard) throws IOException {
+        untaken.remove(shard);
+        unopenable.remove(shard);
         if (finds.found.remove(shard) != null) {
             dropUnneeded();
         }

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
+    /** Between two looks at whether the start has loaded all shards. */
+    private static final Duration AWAIT_START = Duration.ofSeconds(1);
+
     /** A restart repeats at most what was read in that time. */
     private static final Duration KEEP_EVERY = Duration.ofSeconds(10);
 
@@ -103,6 +106,10 @@ public final class Scrubber implements Closeable {
 
     private synchronized void step() {
         if (closed) {
+            return;
+        }
+        if (engine.pendingCount() > 0) {
+            plan(AWAIT_START);
             return;
         }
         long startMillis = clock.millis();

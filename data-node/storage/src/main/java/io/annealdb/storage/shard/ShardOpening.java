@@ -113,7 +113,7 @@ public final class ShardOpening {
      * be taken for such as are in files.
      */
     private long withinJournal(long place) {
-        return Math.min(place, services.journal().place());
+        return Math.min(place, services.journal().endFor(spec.id()));
     }
 
     private ShardState made(

@@ -53,15 +53,18 @@ class SeriesSweepTest {
 
     private LocalEngine open(SimulatedDirectory disk, long heapBytesMax) throws IOException {
         metrics = new MetricRegistry();
-        return LocalEngine.open(
-                new TestOptions()
-                        .limits(new StorageLimits(seriesMax, 0, 0, 0, heapBytesMax))
-                        .seriesMap(4_000, newestMax)
-                        .build(),
-                disk,
-                () -> Instant.ofEpochMilli(millis),
-                scheduler,
-                metrics);
+        LocalEngine engine =
+                LocalEngine.open(
+                        new TestOptions()
+                                .limits(new StorageLimits(seriesMax, 0, 0, 0, heapBytesMax))
+                                .seriesMap(4_000, newestMax)
+                                .build(),
+                        disk,
+                        () -> Instant.ofEpochMilli(millis),
+                        scheduler,
+                        metrics);
+        engine.awaitNewest();
+        return engine;
     }
 
     private static String pod(int number) {

@@ -41,7 +41,10 @@ public final class TestEngine {
     public static LocalEngine open(
             Directory disk, EngineOptions options, StepScheduler scheduler, MetricRegistry metrics)
             throws IOException {
-        return LocalEngine.open(
-                options, disk, InstantSource.fixed(Instant.EPOCH), scheduler, metrics);
+        LocalEngine engine =
+                LocalEngine.open(
+                        options, disk, InstantSource.fixed(Instant.EPOCH), scheduler, metrics);
+        engine.awaitNewest();
+        return engine;
     }
 }

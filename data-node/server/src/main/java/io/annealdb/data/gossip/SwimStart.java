@@ -1,0 +1,90 @@
+package io.annealdb.data.gossip;
+
+import io.annealdb.points.NodeId;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts SWIM while the node already serves: loading it takes a second, and it waits for seeds that
+ * do not answer. Until then liveness comes from meta and from calls. For any thread.
+ */
+public final class SwimStart implements Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(SwimStart.class);
+
+    private final SwimMembership.Settings settings;
+    private final Listener listener;
+
+    /** Keeps the port from others until SWIM binds it. */
+    private final ServerSocket reserved;
+
+    private volatile Optional<SwimMembership> swim = Optional.empty();
+    private boolean closed;
+
+    private SwimStart(SwimMembership.Settings settings, Listener listener, ServerSocket reserved) {
+        this.settings = settings;
+        this.listener = listener;
+        this.reserved = reserved;
+    }
+
+    /**
+     * @throws IllegalStateException if the address cannot be bound
+     */
+    public static SwimStart prepare(SwimMembership.Settings settings, Listener listener) {
+        try {
+            return new SwimStart(settings, listener, bind(settings));
+        } catch (IOException e) {
+            throw SwimMembership.failure(settings.bind(), e);
+        }
+    }
+
+    private static ServerSocket bind(SwimMembership.Settings settings) throws IOException {
+        ServerSocket socket = new ServerSocket();
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(settings.bind());
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Blocks until SWIM runs, unless this was closed. */
+    public synchronized void start() {
+        if (closed) {
+            return;
+        }
+        release();
+        try {
+            swim = Optional.of(SwimMembership.start(settings, listener));
+        } catch (IllegalStateException e) {
+            LOG.error(
+                    "{} Until this node is restarted it is slower to notice that a peer has died.",
+                    e.getMessage());
+        }
+    }
+
+    private void release() {
+        try {
+            reserved.close();
+        } catch (IOException e) {
+            LOG.debug("The port of gossip was not released", e);
+        }
+    }
+
+    @Override
+    public Set<NodeId> live() {
+        return swim.map(SwimMembership::live).orElse(Set.of());
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        release();
+        swim.ifPresent(SwimMembership::close);
+    }
+}

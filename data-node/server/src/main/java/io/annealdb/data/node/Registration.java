@@ -218,20 +218,12 @@ public final class Registration {
      */
     Optional<Joined> join(Optional<NodeRecord> record) throws IOException {
         Optional<Joined> alone = Optional.empty();
-        if (record.isPresent() && !metaLeads()) {
+        if (record.isPresent() && !meta.hasLeader()) {
             alone = joinWithoutMeta(record.get());
         }
         return alone.isPresent()
                 ? alone
                 : tryJoin().or(() -> record.flatMap(this::joinWithoutMeta));
-    }
-
-    private boolean metaLeads() {
-        try {
-            return !meta.status().getLeader().isEmpty();
-        } catch (MetaUnavailableException e) {
-            return false;
-        }
     }
 
     /** Whether meta can be asked now; does not throw for being away. */

@@ -1,5 +1,8 @@
 package io.annealdb.meta.client;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.MoreExecutors;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaNodeInfo;
 import io.annealdb.image.repair.RepairCodec;
@@ -49,6 +52,9 @@ public final class MetaClient implements MetaService {
 
     /** For a status that would be better than one that has come already. */
     private static final Duration SECOND_OPINION = Duration.ofSeconds(2);
+
+    /** For the first call of a process, which loads gRPC and shakes hands. */
+    private static final Duration PROBE = Duration.ofSeconds(3);
 
     private static final Duration HEARTBEAT = Duration.ofMillis(900);
 
@@ -171,6 +177,43 @@ public final class MetaClient implements MetaService {
                         .map(MetaNodeProto::getOperatorAddress)
                         .toList());
         return status.getLeader().isEmpty() ? statusWithLeader().orElse(status) : status;
+    }
+
+    /** Asks all at once, so a dead machine costs no time; later calls go to the one that knew. */
+    @Override
+    public boolean hasLeader() {
+        List<String> called = addresses.all();
+        List<ListenableFuture<String>> calls = called.stream().map(this::probe).toList();
+        try {
+            for (Future<String> call : Futures.inCompletionOrder(calls)) {
+                Optional<String> address = answerOf(call).filter(some -> !some.isEmpty());
+                if (address.isPresent()) {
+                    addresses.answered(address.get());
+                    return true;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    /** Completes with the address if that meta node knows a leader, else with "". */
+    private ListenableFuture<String> probe(String address) {
+        return Futures.transform(
+                MetaGrpc.newFutureStub(channels.to(address))
+                        .withDeadlineAfter(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+                        .heartbeat(HeartbeatRequest.getDefaultInstance()),
+                reply -> reply.getLeaderless() ? "" : address,
+                MoreExecutors.directExecutor());
+    }
+
+    private static Optional<String> answerOf(Future<String> call) throws InterruptedException {
+        try {
+            return Optional.of(call.get());
+        } catch (ExecutionException e) {
+            return Optional.empty();
+        }
     }
 
     /** A meta node that takes no part knows no leader, and no new image, while others may. */

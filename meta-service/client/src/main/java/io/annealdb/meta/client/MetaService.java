@@ -42,6 +42,15 @@ public interface MetaService {
 
     StatusReply status() throws MetaUnavailableException;
 
+    /** Whether a meta node answers, and knows a leader. */
+    default boolean hasLeader() {
+        try {
+            return !status().getLeader().isEmpty();
+        } catch (MetaUnavailableException e) {
+            return false;
+        }
+    }
+
     /** What each meta node says of itself, by name; who does not answer is missing. */
     Map<String, PeerReply> metaNodes(List<MetaNodeInfo> nodes);
 

@@ -72,6 +72,7 @@ class MetaClientTest {
         final AtomicInteger commands = new AtomicInteger();
         volatile Status failing = Status.OK;
         volatile String leader = "";
+        volatile boolean frozen;
 
         FakeMeta() throws IOException {
             server =
@@ -112,7 +113,14 @@ class MetaClientTest {
 
         @Override
         public void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatReply> out) {
-            answer(out, HeartbeatReply.newBuilder().setImageVersion(metas.indexOf(this)).build());
+            if (!frozen) {
+                answer(
+                        out,
+                        HeartbeatReply.newBuilder()
+                                .setImageVersion(metas.indexOf(this))
+                                .setLeaderless(leader.isEmpty())
+                                .build());
+            }
         }
 
         @Override
@@ -221,5 +229,16 @@ class MetaClientTest {
 
         metas.get(2).leader = "meta-3";
         assertThat(client.status().getLeader()).isEqualTo("meta-3");
+    }
+
+    @Test
+    void aLeaderIsFoundPastAFrozenNodeWhichIsNotCalledFirstAfterwards() throws Exception {
+        assertThat(client.hasLeader()).isFalse();
+
+        metas.get(0).frozen = true;
+        metas.get(2).leader = "meta-3";
+
+        assertThat(client.hasLeader()).isTrue();
+        assertThat(client.status().getName()).isEqualTo(metas.get(2).address);
     }
 }

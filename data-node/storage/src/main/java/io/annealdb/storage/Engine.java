@@ -71,6 +71,12 @@ public interface Engine extends Closeable {
      */
     void awaitNewest();
 
+    /**
+     * Has all that are pending loaded in the background, the newest first. Until then older shards
+     * are loaded on demand only, which leaves the processor to the rest of a start.
+     */
+    void loadPending();
+
     /** How many are pending. */
     int pendingCount();
 

@@ -24,6 +24,9 @@ final class NodeUpkeep implements Closeable {
     /** In which new shards are made: they would else wait for thousands that are dropped. */
     private static final Duration BETWEEN_DROPS = Duration.ofMillis(10);
 
+    /** In which the node binds its ports and answers first. */
+    private static final Duration UNTIL_SERVING = Duration.ofSeconds(2);
+
     private static final Duration TIDY = Duration.ofSeconds(10);
 
     private final NodeSurroundings around;
@@ -75,6 +78,7 @@ final class NodeUpkeep implements Closeable {
     }
 
     void start() {
+        around.scheduler().after(UNTIL_SERVING, around.engine()::loadPending);
         tidying = Optional.of(around.scheduler().every(TIDY, this::tidy));
     }
 

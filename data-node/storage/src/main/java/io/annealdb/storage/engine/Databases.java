@@ -1,5 +1,6 @@
 package io.annealdb.storage.engine;
 
+import com.google.common.util.concurrent.Striped;
 import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.index.SeriesIndex;
@@ -8,11 +9,12 @@ import io.annealdb.storage.shard.state.ShardServices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
 
 /** The databases that have shards in a folder, each opened when it is asked for. For any thread. */
 final class Databases {
@@ -28,38 +30,47 @@ final class Databases {
     }
 
     private final Opener opener;
-    private final Map<String, Database> databases = new HashMap<>();
+    private final Map<String, Database> databases = new ConcurrentHashMap<>();
+
+    /** Held while one is opened or closed: a large series log takes seconds to read. */
+    private final Striped<Lock> locks = Striped.lazyWeakLock(1 << 10);
 
     Databases(Opener opener) {
         this.opener = opener;
     }
 
-    synchronized Database get(String name) throws IOException {
-        Database known = databases.get(name);
-        if (known == null) {
-            known = opener.open(name);
-            databases.put(name, known);
+    Database get(String name) throws IOException {
+        Lock lock = locks.get(name);
+        lock.lock();
+        try {
+            Database known = databases.get(name);
+            if (known == null) {
+                known = opener.open(name);
+                databases.put(name, known);
+            }
+            return known;
+        } finally {
+            lock.unlock();
         }
-        return known;
     }
 
     /** Empty if it was not asked for since the start. */
-    synchronized Optional<DatabaseStore> known(String name) {
+    Optional<DatabaseStore> known(String name) {
         return Optional.ofNullable(databases.get(name)).map(Database::store);
     }
 
-    private synchronized List<DatabaseStore> stores() {
+    private List<DatabaseStore> stores() {
         return databases.values().stream().map(Database::store).toList();
     }
 
-    synchronized List<String> sweepsDue() {
+    List<String> sweepsDue() {
         return databases.entrySet().stream()
                 .filter(database -> database.getValue().store().sweep().isDue())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    synchronized Map<String, Integer> seriesCounts() {
+    Map<String, Integer> seriesCounts() {
         Map<String, Integer> counts = new TreeMap<>();
         databases.forEach((name, database) -> counts.put(name, database.store().index().size()));
         return counts;
@@ -82,10 +93,16 @@ final class Databases {
                 .max(Comparator.comparingLong(SeriesIndex::heapBytes));
     }
 
-    synchronized void close(String name) throws IOException {
-        Database known = databases.remove(name);
-        if (known != null) {
-            known.store().close();
+    void close(String name) throws IOException {
+        Lock lock = locks.get(name);
+        lock.lock();
+        try {
+            Database known = databases.remove(name);
+            if (known != null) {
+                known.store().close();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -51,9 +51,6 @@ final class HeldShards {
     /** Threads that help to open shards at a start; each holds a log in memory. */
     private static final int OPENING_HELPERS = 3;
 
-    /** Until then older shards are loaded on demand only: the rest of the node is starting. */
-    private static final Duration LOAD_OLDER_AFTER = Duration.ofSeconds(3);
-
     /** The newest shards, which writes and dashboards want first. */
     static final int OPENED_AT_START = 8;
 
@@ -72,7 +69,6 @@ final class HeldShards {
     private final PendingShards pending = new PendingShards(this::loadListed);
     private final Runnable replayed;
     private volatile Set<ShardId> newest = Set.of();
-    private Scheduler.Task loadOlder = () -> {};
 
     /**
      * @param replayed is called after a helper has loaded a shard, whose rows may be in a cache
@@ -187,7 +183,7 @@ final class HeldShards {
 
     /**
      * At the start: all that are listed are pending, after what unfinished ones have left is gone.
-     * They are loaded in the background, the newest at once.
+     * The newest are loaded in the background.
      */
     void start(Scheduler scheduler) throws IOException {
         try {
@@ -203,12 +199,11 @@ final class HeldShards {
         newest = Set.copyOf(ids.subList(ids.size() - opened, ids.size()));
         pending.load(spec -> journal.mayHaveLost(spec.id()));
         startHelpers(scheduler, Math.min(OPENING_HELPERS, opened), this::isNewest);
-        if (ids.size() > opened) {
-            loadOlder =
-                    scheduler.after(
-                            LOAD_OLDER_AFTER,
-                            () -> startHelpers(scheduler, OPENING_HELPERS, spec -> true));
-        }
+    }
+
+    /** As {@link io.annealdb.storage.Engine#loadPending}. */
+    void loadPending(Scheduler scheduler) {
+        startHelpers(scheduler, Math.min(OPENING_HELPERS, pending.size()), spec -> true);
     }
 
     private boolean isNewest(ShardSpec spec) {
@@ -234,7 +229,6 @@ final class HeldShards {
 
     /** Before the engine closes: shards that are still pending stay on disk as they are. */
     void stop() {
-        loadOlder.cancel();
         pending.cancel(
                 entry ->
                         unopened.put(

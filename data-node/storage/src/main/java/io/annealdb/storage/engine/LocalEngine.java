@@ -363,6 +363,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public void loadPending() {
+        shards.loadPending(scheduler);
+    }
+
+    @Override
     public int pendingCount() {
         return shards.pendingCount();
     }

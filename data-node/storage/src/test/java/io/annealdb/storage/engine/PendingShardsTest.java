@@ -72,7 +72,7 @@ class PendingShardsTest {
 
     @Test
     void theOthersAreLoadedInTheBackground() throws IOException {
-        fixture.scheduler.runDelayed();
+        engine.loadPending();
         fixture.scheduler.runAll();
         assertThat(engine.loadedShards()).hasSize(SHARDS);
         assertAllIsThere();

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class DebtLedger implements Closeable {
     static final LogFormat FORMAT = new LogFormat("ANDB", 1);
     static final String FILE = "debts.log";
+    private static final String DAMAGED = FILE + ".damaged";
 
     private static final Logger LOG = LoggerFactory.getLogger(DebtLedger.class);
     private static final int NOTED = 1;
@@ -73,6 +74,9 @@ public final class DebtLedger implements Closeable {
     }
 
     private void recover() throws IOException {
+        if (!directory.exists(FILE) && directory.exists(DAMAGED)) {
+            directory.rename(DAMAGED, FILE); // what could be read of it was not written anew
+        }
         if (!directory.exists(FILE)) {
             rewrite();
             return;
@@ -91,7 +95,7 @@ public final class DebtLedger implements Closeable {
                             }
                         });
         if (scan.damaged() || unreadable[0] || scan.goodEnd() == 0) {
-            directory.rename(FILE, FILE + ".damaged");
+            directory.rename(FILE, DAMAGED);
             LOG.error(
                     "{} is damaged and was set aside as {}.damaged; debts in the damaged part are"
                             + " forgotten. Run `anneal check` to see whether replicas differ.",

@@ -7,10 +7,12 @@ import io.annealdb.storage.log.RecordScan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What is in a queue's folder when it is opened. A torn tail of the newest segment, which nobody
- * was told is safe, is cut; what is wrong with an older one is damage.
+ * was told is safe, is cut; what is wrong with an older one, or a sealed one, is damage.
  */
 final class FoundSegments {
     private final Directory directory;
@@ -69,6 +71,12 @@ final class FoundSegments {
     /** Reads a segment, and knows it then; false if it is the newest and there is nothing in it. */
     private boolean examine(HintSegment segment, boolean last) throws IOException {
         RecordScan scan = segment.read(HintSegment.Reader.NONE);
+        if (last && segment.sealedBytes() > scan.goodEnd()) {
+            segment.previous = scan.previous();
+            segment.fileBytes = scan.size();
+            damaged.add(segment);
+            return true;
+        }
         if (last && !scan.isWhole() && !scan.damaged()) {
             cutTail(segment, scan.goodEnd());
             if (scan.goodEnd() == 0) {
@@ -80,6 +88,7 @@ final class FoundSegments {
         if (scan.damaged() || scan.torn() && !last) {
             damaged.add(segment);
         } else {
+            segment.fsync(); // its summary vouches for its length
             segment.note();
         }
         return true;
@@ -96,9 +105,10 @@ final class FoundSegments {
 
     /** A summary must not speak of a later segment of the same number. */
     private void removeOrphans() throws IOException {
+        Set<Long> held = all.stream().map(segment -> segment.number).collect(Collectors.toSet());
         for (String name : directory.list(folder)) {
             long number = HintSegment.numberOfSum(name);
-            if (number >= 0 && all.stream().noneMatch(held -> held.number == number)) {
+            if (number >= 0 && !held.contains(number)) {
                 directory.remove(folder + "/" + name);
             }
         }

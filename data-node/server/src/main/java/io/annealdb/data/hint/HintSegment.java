@@ -10,6 +10,7 @@ import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.log.RecordScan;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,18 +143,12 @@ final class HintSegment {
      * @return false if the segment must be read
      */
     boolean recall() throws IOException {
-        String path = folder + "/" + sumName();
-        if (!directory.exists(path)) {
-            return false;
-        }
-        byte[] payload;
-        try {
-            payload = ChecksummedFile.read(directory, path, SUM);
-        } catch (DamagedException e) {
+        Optional<ByteReader> sum = readSum();
+        if (sum.isEmpty()) {
             return false;
         }
         try (Directory.ReadFile file = directory.open(path())) {
-            ByteReader in = new ByteReader(payload, 0, payload.length);
+            ByteReader in = sum.get();
             if (in.readLong() != file.size()) {
                 return false;
             }
@@ -223,6 +218,30 @@ final class HintSegment {
             return Long.parseUnsignedLong(digits, 16);
         } catch (NumberFormatException e) {
             return -1;
+        }
+    }
+
+    /** Its length when its summary was written; 0 if it has none. */
+    long sealedBytes() throws IOException {
+        return readSum().map(ByteReader::readLong).orElse(0L);
+    }
+
+    private Optional<ByteReader> readSum() throws IOException {
+        String path = folder + "/" + sumName();
+        if (!directory.exists(path)) {
+            return Optional.empty();
+        }
+        try {
+            byte[] payload = ChecksummedFile.read(directory, path, SUM);
+            return Optional.of(new ByteReader(payload, 0, payload.length));
+        } catch (DamagedException e) {
+            return Optional.empty();
+        }
+    }
+
+    void fsync() throws IOException {
+        try (Directory.AppendFile file = directory.append(path())) {
+            file.force();
         }
     }
 }

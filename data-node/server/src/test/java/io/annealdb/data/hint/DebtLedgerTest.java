@@ -147,4 +147,24 @@ class DebtLedgerTest {
 
         assertThat(DebtLedger.open(disk).debts()).containsExactly(debt(7, 10, 20, 100));
     }
+
+    @Test
+    void whatCanBeReadOfADamagedFileOutlivesAFailedStart() throws Exception {
+        for (int call = 1; call < 16; call++) {
+            SimulatedDirectory refusing = new SimulatedDirectory(new Random(call));
+            try (DebtLedger ledger = DebtLedger.open(refusing)) {
+                for (int shard = 1; shard <= 5; shard++) {
+                    ledger.note(debt(shard, 10, 20, 100));
+                }
+            }
+            refusing.flipBit(DebtLedger.FILE, 4 * refusing.sizeOf(DebtLedger.FILE));
+            refusing.refuseOnceAfter(call);
+            catchThrowable(() -> DebtLedger.open(refusing));
+            refusing.refuseOnceAfter(Long.MAX_VALUE);
+
+            assertThat(DebtLedger.open(refusing).debts())
+                    .as("call %d", call)
+                    .contains(debt(1, 10, 20, 100));
+        }
+    }
 }

@@ -153,13 +153,27 @@ class HintQueueTest {
         HintQueue queue = open(0, 10_000);
         queue.append(hint(0));
         queue.append(hint(1));
-        queue.close();
+        disk.crash();
         String file = segment(1);
         disk.cut(file, disk.sizeOf(file) - 5);
         HintQueue again = open(0, 10_000);
         assertThat(damage).isEmpty();
         again.append(hint(2));
         assertThat(drain(again)).containsExactly(0L, 2L);
+    }
+
+    @Test
+    void theEndOfASegmentThatWasSealedIsNoTornTail() throws Exception {
+        HintQueue queue = open(0, 10_000);
+        queue.append(hint(0));
+        queue.append(hint(1));
+        queue.close();
+        disk.cut(segment(1), disk.sizeOf(segment(1)) - 5);
+
+        HintQueue again = open(0, 10_000);
+
+        assertThat(drain(again)).containsExactly(0L);
+        assertThat(damage).hasSize(1);
     }
 
     @Test

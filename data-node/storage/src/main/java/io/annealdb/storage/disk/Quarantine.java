@@ -1,12 +1,24 @@
 package io.annealdb.storage.disk;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Where a folder's damaged files are kept, for whoever wants to look at them: none is deleted. */
 public final class Quarantine {
     public static final String FOLDER = "quarantine";
 
     private Quarantine() {}
+
+    /** Paths of the files of that name which were moved there. */
+    public static List<String> held(Directory directory, String folder, String name)
+            throws IOException {
+        String aside = folder.isEmpty() ? FOLDER : folder + "/" + FOLDER;
+        return directory.list(aside).stream()
+                .filter(held -> held.matches(Pattern.quote(name) + "(\\.\\d+)?"))
+                .map(held -> aside + "/" + held)
+                .toList();
+    }
 
     /**
      * Moves a file there, beside others of its name; durable on return.

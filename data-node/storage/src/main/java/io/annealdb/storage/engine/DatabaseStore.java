@@ -8,6 +8,7 @@ import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.FolderName;
+import io.annealdb.storage.disk.Quarantine;
 import io.annealdb.storage.index.SeriesHeap;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesMapKeeper;
@@ -68,7 +69,8 @@ final class DatabaseStore implements Closeable {
 
     private static DeleteLog deletes(Directory root, String folder, String database)
             throws IOException {
-        if (!root.exists(folder + "/" + DeleteLog.NAME)) {
+        if (!root.exists(folder + "/" + DeleteLog.NAME)
+                && Quarantine.held(root, folder, DeleteLog.NAME).isEmpty()) {
             return DeleteLog.create(root, folder, NO_DIGEST, List.of());
         }
         return DeleteLog.open(

@@ -475,6 +475,7 @@ public final class HeldShard implements Shard {
 
     @Override
     public void flush() throws IOException {
+        keepHealthIfRefused();
         if (isOpen()) {
             work(LocalShard::flush);
         }
@@ -549,12 +550,23 @@ public final class HeldShard implements Shard {
 
         @Override
         public void checkPresence() throws IOException {
+            keepHealthIfRefused();
             LocalShard shard = open;
             if (shard != null) {
                 shard.scrub().checkPresence();
             } else if (rest.files() > 0
                     && !new RestingFiles(services, spec).arePresent(rest, health())) {
                 recoverAtRest();
+            }
+        }
+    }
+
+    private void keepHealthIfRefused() throws IOException {
+        if (health() != ShardHealth.WHOLE) {
+            synchronized (this) {
+                if (!gone) { // or it would be listed again
+                    condition.keepIfRefused();
+                }
             }
         }
     }

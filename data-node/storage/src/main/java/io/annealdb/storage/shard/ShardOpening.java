@@ -186,6 +186,7 @@ public final class ShardOpening {
     }
 
     private LocalShard openFolders(List<Delete> keptDeletes) throws IOException {
+        condition.keepIfRefused();
         known = condition.health();
         missing =
                 !directory.exists(dataFolder)

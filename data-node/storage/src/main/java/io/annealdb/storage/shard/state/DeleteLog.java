@@ -130,6 +130,10 @@ public final class DeleteLog implements Closeable {
             throws IOException {
         DeleteLog opened = new DeleteLog(directory, folder, grid, generation);
         if (!directory.exists(opened.path())) {
+            // An opening may have set it aside, and failed before it had written it anew.
+            for (String aside : Quarantine.held(directory, folder, name(generation))) {
+                opened.scan(aside);
+            }
             opened.damage = "the log of deletes " + opened.path() + " is gone";
             listener.damaged(opened.damage);
             opened.rewrite();

@@ -16,6 +16,9 @@ public final class ShardCondition {
     private volatile String trouble;
     private int losses;
 
+    /** Whether the disk has refused the note of a damage. */
+    private volatile boolean unkept;
+
     public ShardCondition(
             ShardSpec spec, ShardServices services, ShardHealth health, String trouble) {
         this.spec = spec;
@@ -38,7 +41,22 @@ public final class ShardCondition {
 
     /** Keeps it as that of a shard that has folders; durable on return. */
     public synchronized void keep() throws IOException {
-        services.owner().keepHealth(spec, health, trouble);
+        keep(health, trouble);
+    }
+
+    private void keep(ShardHealth kept, String why) throws IOException {
+        services.owner().keepHealth(spec, kept, why);
+        unkept = false;
+    }
+
+    /**
+     * Notes a damage that the disk has refused before. To be called before anything is changed that
+     * would show it to the next start.
+     */
+    public void keepIfRefused() throws IOException {
+        if (unkept) {
+            keep();
+        }
     }
 
     /**
@@ -51,7 +69,7 @@ public final class ShardCondition {
         if (losses != seen) {
             return false;
         }
-        services.owner().keepHealth(spec, ShardHealth.WHOLE, "");
+        keep(ShardHealth.WHOLE, "");
         health = ShardHealth.WHOLE;
         trouble = "";
         return true;
@@ -83,7 +101,7 @@ public final class ShardCondition {
     public synchronized void incomplete(String why) throws IOException {
         if (health == ShardHealth.WHOLE) {
             losses++;
-            services.owner().keepHealth(spec, ShardHealth.DAMAGED, why);
+            keep(ShardHealth.DAMAGED, why);
             health = ShardHealth.DAMAGED;
             trouble = why;
             LOG.warn(
@@ -97,7 +115,7 @@ public final class ShardCondition {
     /** Its content is not here; durable on return. */
     synchronized void missing(String why) throws IOException {
         losses++;
-        services.owner().keepHealth(spec, ShardHealth.MISSING, why);
+        keep(ShardHealth.MISSING, why);
         health = ShardHealth.MISSING;
         trouble = why;
     }
@@ -121,8 +139,9 @@ public final class ShardCondition {
         health = ShardHealth.DAMAGED;
         trouble = why;
         try {
-            services.owner().keepHealth(spec, ShardHealth.DAMAGED, why);
+            keep(ShardHealth.DAMAGED, why);
         } catch (IOException e) {
+            unkept = true;
             LOG.error("The damage of shard {} could not be noted on disk", spec.id(), e);
         }
     }

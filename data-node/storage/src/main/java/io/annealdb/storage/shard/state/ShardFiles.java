@@ -32,6 +32,7 @@ public final class ShardFiles implements Closeable {
     private final Directory directory;
     private final String folder;
     private Manifest manifest;
+    private Precondition beforeChange = () -> {};
     private long nextFile;
     private volatile List<ShardFile> files;
 
@@ -72,6 +73,15 @@ public final class ShardFiles implements Closeable {
     /** What changes in memory, under the shard's lock, once the manifest is on disk. */
     public interface Published {
         void publish(Runnable listSwitch);
+    }
+
+    /** May refuse a change of the manifest. */
+    interface Precondition {
+        void run() throws IOException;
+    }
+
+    synchronized void beforeEachChange(Precondition precondition) {
+        beforeChange = precondition;
     }
 
     /** Makes the manifest of a shard that has just got its folders. */
@@ -129,6 +139,7 @@ public final class ShardFiles implements Closeable {
     }
 
     private void become(Manifest changed, List<ShardFile> next, Published then) throws IOException {
+        beforeChange.run();
         Manifest replaced = changed.with(nextFile, next.stream().map(ShardFile::entry).toList());
         replaced.replace(directory, folder);
         manifest = replaced;

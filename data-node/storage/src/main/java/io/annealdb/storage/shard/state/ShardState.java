@@ -81,6 +81,7 @@ public final class ShardState {
         this.deleteLog = deleteLog;
         this.types = types;
         this.condition = condition;
+        files.beforeEachChange(condition::keepIfRefused);
         this.hasFolders = hasFolders;
         this.journaled =
                 new JournalShare(

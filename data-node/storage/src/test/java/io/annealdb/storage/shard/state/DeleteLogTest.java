@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.annealdb.points.Delete;
 import io.annealdb.storage.disk.SimulatedDirectory;
@@ -11,6 +12,7 @@ import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeleteLogTest {
@@ -42,6 +44,25 @@ class DeleteLogTest {
             DeleteLog again = DeleteLog.open(disk, "d", TestEngine.GRID, why -> {});
             assertThat(again.damage()).isEmpty();
             assertThat(again.deletes()).containsExactly(first, second);
+        }
+    }
+
+    @Test
+    void whatCanBeReadOfADamagedLogOutlivesACrashAtAnyStepOfItsOpening() throws IOException {
+        for (int step = 0; step < 16; step++) {
+            SimulatedDirectory disk = new SimulatedDirectory(new Random(step));
+            RandomRows source = new RandomRows(new Random(step));
+            List<Delete> deletes =
+                    Stream.generate(() -> source.delete(source.nextStamp())).limit(8).toList();
+            DeleteLog.create(disk, "d", TestEngine.GRID, deletes).close();
+            disk.flipBit("d/deletes", 4 * disk.sizeOf("d/deletes"));
+            disk.crashAfter(step);
+            catchThrowable(() -> DeleteLog.open(disk, "d", TestEngine.GRID, why -> {}));
+            disk.crash();
+
+            assertThat(DeleteLog.open(disk, "d", TestEngine.GRID, why -> {}).deletes())
+                    .as("step %d", step)
+                    .hasSizeGreaterThan(2);
         }
     }
 }

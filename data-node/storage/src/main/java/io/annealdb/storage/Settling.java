@@ -66,6 +66,9 @@ public interface Settling {
     /** Adopts what other owners have settled, after a reset against them. Nothing falls by it. */
     void adopt(SettledCells others) throws IOException;
 
+    /** Forgets what has settled, as after a loss: the copy may not hold all of it. Durable. */
+    void forget() throws IOException;
+
     /**
      * Whether this copy has answered the rings by which other owners have settled further: then it
      * holds what has settled, and was only not notified. A copy on an old disk has not.

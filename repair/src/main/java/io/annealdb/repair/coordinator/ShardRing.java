@@ -343,7 +343,10 @@ final class ShardRing {
         if (waitsForOwners()) {
             return;
         }
-        if (!copies.stillAsIn(record.plan()) && rings <= times.extraRings()) {
+        // One that has come back is no source before it is known how it stands (rules.md R5).
+        boolean joined = !record.plan().nodes().containsAll(gathering.live());
+        boolean unsure = joined && !gathering.settledAlike();
+        if ((unsure || !copies.stillAsIn(record.plan())) && rings <= times.extraRings()) {
             stage = Stage.GATHERING;
             return;
         }

@@ -244,6 +244,17 @@ class SettlingTest {
     }
 
     @Test
+    void anOldDiskThatReturnsDuringTheRingIsResetBeforeItsFirstHop() {
+        TestCluster cluster = oldDiskAt3();
+        cluster.write(63_000, late(cluster, 5), 1);
+        cluster.kill(3);
+        cluster.whileHopping(() -> cluster.revive(3));
+        repairAgain(cluster);
+        assertThat(cluster.script).anyMatch(step -> step.startsWith("reset 3"));
+        assertThat(cluster.copy(1).visible()).hasSize(91);
+    }
+
+    @Test
     void anOldDiskBringsNothingBack() {
         TestCluster cluster = oldDiskAt3();
         cluster.write(63_000, late(cluster, 5), 3); // above R: this is new

@@ -3,6 +3,7 @@ package io.annealdb.data.repair;
 import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.peer.RefusedException;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardCertificate;
@@ -48,6 +49,20 @@ final class Admission {
         }
     }
 
+    /** Whether a job has accepted the loss of a shard; true if meta cannot be asked for that. */
+    boolean acceptsLoss(ShardId shard, String repairId) {
+        boolean mayAccept =
+                images.image().repairs().stream()
+                        .anyMatch(job -> job.name().equals(repairId) && job.order().acceptLoss());
+        try {
+            return mayAccept
+                    && images.linearizable().acceptedLosses().stream()
+                            .anyMatch(loss -> loss.shard().equals(shard));
+        } catch (MetaUnavailableException e) {
+            return true;
+        }
+    }
+
     /** Whether a job has ended; not one that the image does not know yet. */
     static boolean over(ClusterImage image, String repairId) {
         Optional<RepairJob> known =
@@ -78,7 +93,7 @@ final class Admission {
             throw new RefusedException(
                     ("shard %s here is behind the certificate of repair %s, so it may hold what was"
                                     + " deleted since. It is no source before `anneal repair start"
-                                    + " --shard %s` has reset it")
+                                    + " --shard %s` has reset it; if no owner is whole, add --accept-loss")
                             .formatted(id, ahead.get().repairId(), id));
         }
     }

@@ -99,10 +99,11 @@ final class OwnerReset {
     }
 
     /**
+     * @param missedCertificate whether it was found not to hold what the certificate says
      * @throws IOException if one of the nodes could not go on, or if it was cancelled; the copy is
      *     behind as before, and before the one rewriting nothing is dropped
      */
-    ResetReport run() throws IOException {
+    ResetReport run(boolean missedCertificate) throws IOException {
         long points;
         try (Forgetting forgetting = own.forgetting(order.upToDate().size())) {
             for (int witness = 0; witness < order.upToDate().size(); witness++) {
@@ -110,7 +111,7 @@ final class OwnerReset {
             }
             points = forgetting.commit(this::rewritten);
         }
-        if (mayMissSettledValues()) {
+        if (mayMissSettledValues(missedCertificate)) {
             own.markIncomplete("it was behind the other owners, and is not filled yet");
         }
         own.settling().adopt(order.settled());
@@ -126,9 +127,10 @@ final class OwnerReset {
      * Such a copy must be no measure for others until a ring has filled it. One that has settled
      * further in other cells is needed to reset the others there.
      */
-    private boolean mayMissSettledValues() {
+    private boolean mayMissSettledValues(boolean missedCertificate) {
         return differs
-                && !own.settling().hasAnsweredUpTo(order.settled(), order.repairId())
+                && (missedCertificate
+                        || !own.settling().hasAnsweredUpTo(order.settled(), order.repairId()))
                 && !order.settled().behind(before);
     }
 

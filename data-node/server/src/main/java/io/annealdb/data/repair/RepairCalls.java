@@ -67,6 +67,7 @@ public final class RepairCalls implements Closeable {
     private final OwnRoots roots;
     private final Admission admission;
     private final Engine engine;
+    private final Adoption adoption;
     private final Peers peers;
     private final DebtLedger debts;
     private final InstantSource clock;
@@ -101,6 +102,7 @@ public final class RepairCalls implements Closeable {
         this.roots = new OwnRoots(self, copies, images, clock.instant());
         this.admission = new Admission(images);
         this.engine = engine;
+        this.adoption = adoption;
         this.peers = peers;
         this.debts = debts;
         this.clock = clock;
@@ -208,7 +210,7 @@ public final class RepairCalls implements Closeable {
                         progress,
                         guarded(order.rate()),
                         OwnerReset.BATCH_VALUES_MAX)
-                .run();
+                .run(adoption.missed(own).isPresent());
     }
 
     public void ringEnded(RingEnded ended) {
@@ -235,7 +237,7 @@ public final class RepairCalls implements Closeable {
                 settling.liftUncertified(ended.repairId());
             }
         }
-        if (ended.whole() && shard.isPresent() && heal(shard.get(), ended.shards().get(id))) {
+        if (ended.whole() && shard.isPresent() && heal(shard.get(), ended)) {
             LOG.info("Shard {} is whole again after repair {}.", id, ended.repairId());
         }
     }
@@ -251,7 +253,8 @@ public final class RepairCalls implements Closeable {
     }
 
     /** Unless the copy has lost something since the ring compared it. */
-    private boolean heal(Shard shard, int loss) throws IOException {
+    private boolean heal(Shard shard, RingEnded ended) throws IOException {
+        int loss = ended.shards().get(shard.spec().id());
         int losses = shard.losses();
         if (shard.health() == ShardHealth.WHOLE || roots.loss(losses) != loss) {
             return false;
@@ -259,7 +262,19 @@ public final class RepairCalls implements Closeable {
         if (shard.health() == ShardHealth.MISSING) {
             filled.accept(shard.spec().id());
         }
+        if (mayHaveGaps(shard, ended)) {
+            // Else an owner that returns with what it misses would be reset against it.
+            shard.settling().forget();
+        }
         return shard.markWhole(losses);
+    }
+
+    /** Whether it was filled, if at all, from a copy that is not known to hold what has settled. */
+    private boolean mayHaveGaps(Shard shard, RingEnded ended) {
+        boolean allOwnersEqual = ended.debtsPaidBefore().isPresent();
+        return !allOwnersEqual
+                && (ended.repairId().equals(Admission.NO_JOB)
+                        || admission.acceptsLoss(shard.spec().id(), ended.repairId()));
     }
 
     public byte[] ask(NodeId source, String repairId, ShardId shard, byte[] question)

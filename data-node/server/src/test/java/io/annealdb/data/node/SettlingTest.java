@@ -349,6 +349,19 @@ class SettlingTest {
     }
 
     @Test
+    void aResetCopyThatIsCalledWholeWithoutAJobHasSettledNothing() throws Exception {
+        reset(anOwnerFromThePast());
+        int loss = ask(3, 0, "").loss();
+
+        calls(3).ringEnded(
+                        new RingEnded(
+                                "", new TreeMap<>(Map.of(SHARD, loss)), true, Optional.empty()));
+
+        assertThat(shard(3).health()).isEqualTo(ShardHealth.WHOLE);
+        assertThat(shard(3).settling().settled()).isEqualTo(SettledCells.NONE);
+    }
+
+    @Test
     void aResetTakesNoDamageOfTheOthersForADelete() throws Exception {
         long at = anOwnerFromThePast();
         for (int witness = 1; witness <= 2; witness++) {

@@ -78,4 +78,9 @@ final class HeldSettling implements Settling {
     public boolean hasAnsweredUpTo(SettledCells others, String repairId) {
         return held.ask(shard -> shard.settling().hasAnsweredUpTo(others, repairId));
     }
+
+    @Override
+    public void forget() throws IOException {
+        held.work(shard -> shard.settling().forget());
+    }
 }

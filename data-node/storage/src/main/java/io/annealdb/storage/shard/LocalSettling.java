@@ -110,4 +110,9 @@ final class LocalSettling implements Settling {
         }
         return !answered.behind(others);
     }
+
+    @Override
+    public void forget() throws IOException {
+        keeper.lost();
+    }
 }

@@ -58,6 +58,7 @@ final class FoundSegments {
             }
             boolean beforeCutShort =
                     before != null
+                            && segment.fileBytes >= RecordFile.HEADER_BYTES
                             && before.number == segment.number - 1
                             && segment.previous != before.fileBytes;
             if (beforeCutShort && !damaged.contains(before)) {
@@ -88,8 +89,7 @@ final class FoundSegments {
         if (scan.damaged() || scan.torn() && !last) {
             damaged.add(segment);
         } else {
-            segment.fsync(); // its summary vouches for its length
-            segment.note();
+            segment.fsyncAndNote();
         }
         return true;
     }

@@ -239,9 +239,13 @@ final class HintSegment {
         }
     }
 
-    void fsync() throws IOException {
+    /** As {@link #note}, of one that was found at a start: a summary vouches for its length. */
+    void fsyncAndNote() {
         try (Directory.AppendFile file = directory.append(path())) {
             file.force();
+            note();
+        } catch (IOException e) {
+            LOG.debug("{} will be read when this node starts again", path(), e);
         }
     }
 }

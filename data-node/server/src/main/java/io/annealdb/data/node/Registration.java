@@ -218,7 +218,7 @@ public final class Registration {
      */
     Optional<Joined> join(Optional<NodeRecord> record) throws IOException {
         Optional<Joined> alone = Optional.empty();
-        if (record.isPresent() && !meta.hasLeader()) {
+        if (record.isPresent() && !meta.hasLeader(images.image())) {
             alone = joinWithoutMeta(record.get());
         }
         return alone.isPresent()

@@ -210,6 +210,9 @@ final class Reunion implements Closeable {
             }
             return;
         }
+        if (!isWhole(mine.get()) && !isWhole(theirs.get())) {
+            return; // one was pending, and only seemed to be whole
+        }
         if (!isWhole(mine.get())) {
             own.ringEnded(whole(mine.get()));
         }

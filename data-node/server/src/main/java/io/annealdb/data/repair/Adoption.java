@@ -101,6 +101,15 @@ public final class Adoption {
         }
     }
 
+    /** After a copy has forgotten what it had settled: it may hold what its certificate says. */
+    void adoptAgain(Shard shard) {
+        adoptInTurn(
+                shard,
+                () ->
+                        Optional.ofNullable(postponed.get(shard.spec().id()))
+                                .or(() -> Optional.ofNullable(seen.get(shard.spec().id()))));
+    }
+
     private boolean isFenceChecked(ShardId id) {
         if (engine.isPending(id)) {
             return false;

@@ -265,6 +265,7 @@ public final class RepairCalls implements Closeable {
         if (mayHaveGaps(shard, ended)) {
             // Else an owner that returns with what it misses would be reset against it.
             shard.settling().forget();
+            adoption.adoptAgain(shard);
         }
         return shard.markWhole(losses);
     }

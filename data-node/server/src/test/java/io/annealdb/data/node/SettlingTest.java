@@ -351,6 +351,7 @@ class SettlingTest {
     @Test
     void aResetCopyThatIsCalledWholeWithoutAJobHasSettledNothing() throws Exception {
         reset(anOwnerFromThePast());
+        shard(3).store(old("m v=9 " + (T0 + 9))); // it differs from the certificate
         int loss = ask(3, 0, "").loss();
 
         calls(3).ringEnded(

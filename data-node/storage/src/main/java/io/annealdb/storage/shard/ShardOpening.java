@@ -186,7 +186,6 @@ public final class ShardOpening {
     }
 
     private LocalShard openFolders(List<Delete> keptDeletes) throws IOException {
-        condition.keepIfRefused();
         known = condition.health();
         missing =
                 !directory.exists(dataFolder)
@@ -269,6 +268,7 @@ public final class ShardOpening {
     }
 
     private void noteLoss() throws IOException {
+        condition.keepIfRefused();
         keeper.lost();
         if (known == ShardHealth.WHOLE || missing && known != ShardHealth.MISSING) {
             services.owner().keepHealth(spec, lostHealth(), lostWhy());

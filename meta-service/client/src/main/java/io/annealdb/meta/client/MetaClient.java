@@ -53,9 +53,6 @@ public final class MetaClient implements MetaService {
     /** For a status that would be better than one that has come already. */
     private static final Duration SECOND_OPINION = Duration.ofSeconds(2);
 
-    /** For the first call of a process, which loads gRPC and shakes hands. */
-    private static final Duration PROBE = Duration.ofSeconds(3);
-
     private static final Duration HEARTBEAT = Duration.ofMillis(900);
 
     private final Channels channels;
@@ -181,7 +178,8 @@ public final class MetaClient implements MetaService {
 
     /** Asks all at once, so a dead machine costs no time; later calls go to the one that knew. */
     @Override
-    public boolean hasLeader() {
+    public boolean hasLeader(ClusterImage known) {
+        learn(known);
         List<String> called = addresses.all();
         List<ListenableFuture<String>> calls = called.stream().map(this::probe).toList();
         try {
@@ -202,7 +200,7 @@ public final class MetaClient implements MetaService {
     private ListenableFuture<String> probe(String address) {
         return Futures.transform(
                 MetaGrpc.newFutureStub(channels.to(address))
-                        .withDeadlineAfter(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+                        .withDeadlineAfter(ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
                         .heartbeat(HeartbeatRequest.getDefaultInstance()),
                 reply -> reply.getLeaderless() ? "" : address,
                 MoreExecutors.directExecutor());

@@ -42,8 +42,12 @@ public interface MetaService {
 
     StatusReply status() throws MetaUnavailableException;
 
-    /** Whether a meta node answers, and knows a leader. */
-    default boolean hasLeader() {
+    /**
+     * Whether a meta node answers, and knows a leader.
+     *
+     * @param known names meta nodes that may be asked too
+     */
+    default boolean hasLeader(ClusterImage known) {
         try {
             return !status().getLeader().isEmpty();
         } catch (MetaUnavailableException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaNodeInfo;
 import io.annealdb.proto.CreateDatabase;
 import io.annealdb.proto.DropDatabase;
@@ -233,12 +234,12 @@ class MetaClientTest {
 
     @Test
     void aLeaderIsFoundPastAFrozenNodeWhichIsNotCalledFirstAfterwards() throws Exception {
-        assertThat(client.hasLeader()).isFalse();
+        assertThat(client.hasLeader(ClusterImage.EMPTY)).isFalse();
 
         metas.get(0).frozen = true;
         metas.get(2).leader = "meta-3";
 
-        assertThat(client.hasLeader()).isTrue();
+        assertThat(client.hasLeader(ClusterImage.EMPTY)).isTrue();
         assertThat(client.status().getName()).isEqualTo(metas.get(2).address);
     }
 }

@@ -325,6 +325,7 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
                         "reset of shard " + order.shard(),
                         calls -> calls.reset(order, watched(cancelled)));
         world.struck(Fault.OWNER_RESET, order.owner() + ", dropped " + report.pointsDropped());
+        ResetJudge.judge(order, nodes.get(order.owner()), nodes.get(order.upToDate().get(0)));
         return report;
     }
 

@@ -247,6 +247,7 @@ class SettlingTest {
     void anOldDiskThatReturnsDuringTheRingIsResetBeforeItsFirstHop() {
         TestCluster cluster = oldDiskAt3();
         cluster.write(63_000, late(cluster, 5), 1);
+        cluster.closed += 10; // no cell is open
         cluster.kill(3);
         cluster.whileHopping(() -> cluster.revive(3));
         repairAgain(cluster);

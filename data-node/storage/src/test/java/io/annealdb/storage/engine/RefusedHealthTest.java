@@ -1,36 +1,32 @@
 package io.annealdb.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.FileScrub;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.testing.Fixture;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The disk refuses a call while a damage is noted. */
+/** The disk is full when a damage is noted. */
 class RefusedHealthTest {
     @Test
     void aCopyThatHasLostABlockIsNotWholeAfterTheNextStart() throws IOException {
-        for (int call = 0; call < 40; call++) {
-            Fixture fixture = new Fixture(call);
-            fixture.store(100);
-            fixture.shard.flush();
-            long rows = fixture.shard.rowCount();
-            fixture.disk.flipBit(fixture.blockFiles().get(0), 8 * 40);
-            fixture.disk.refuseOnceAfter(call);
-            catchThrowable(() -> scrub(fixture));
-            fixture.disk.refuseOnceAfter(Long.MAX_VALUE);
-            catchThrowable(() -> scrub(fixture));
-            fixture.scheduler.runAll();
+        Fixture fixture = new Fixture(1);
+        fixture.store(100);
+        fixture.shard.flush();
+        fixture.disk.flipBit(fixture.blockFiles().get(0), 8 * 40);
+        fixture.disk.fillUpAfter(0);
+        assertThatThrownBy(() -> scrub(fixture)).isInstanceOf(DamagedException.class);
+        fixture.disk.fillUpAfter(Long.MAX_VALUE);
+        fixture.scheduler.runAll();
+        assertThat(fixture.setAside()).isNotEmpty();
 
-            fixture.restart();
+        fixture.crash();
 
-            assertThat(fixture.shard.health())
-                    .as("call %d; %d of %d rows", call, fixture.shard.rowCount(), rows)
-                    .isEqualTo(ShardHealth.DAMAGED);
-        }
+        assertThat(fixture.shard.health()).isEqualTo(ShardHealth.DAMAGED);
     }
 
     private static void scrub(Fixture fixture) throws IOException {

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -95,10 +94,10 @@ final class HeldShards {
 
     /** Loads it if it is pending. */
     Optional<Shard> get(ShardId id) {
-        return Optional.ofNullable(loaded(id));
+        return Optional.ofNullable(loadAndGet(id));
     }
 
-    private HeldShard loaded(ShardId id) {
+    private HeldShard loadAndGet(ShardId id) {
         pending.load(id);
         return shards.get(id);
     }
@@ -110,7 +109,7 @@ final class HeldShards {
 
     /** Of all: pending, loaded and unopened. Never waits. */
     List<ShardSpec> specs() {
-        Map<ShardId, ShardSpec> all = new TreeMap<>();
+        Map<ShardId, ShardSpec> all = new LinkedHashMap<>();
         pending.specs().forEach(spec -> all.put(spec.id(), spec));
         unopened.forEach((id, shard) -> all.put(id, shard.entry().spec()));
         shards.forEach((id, shard) -> all.put(id, shard.spec()));
@@ -131,7 +130,7 @@ final class HeldShards {
     List<HeldShard> get(List<ShardId> ids) throws IOException {
         List<HeldShard> found = new ArrayList<>(ids.size());
         for (ShardId id : ids) {
-            HeldShard shard = loaded(id);
+            HeldShard shard = loadAndGet(id);
             if (shard == null) {
                 throw new IOException("shard " + id + " is not in this folder");
             }

@@ -23,11 +23,11 @@ final class OwnCopies {
 
     OwnCopies(
             NodeId self, ImageCache images, OwnedShards shards, Engine engine, Adoption adoption) {
-        this.adoption = adoption;
         this.self = self;
         this.images = images;
         this.shards = shards;
         this.engine = engine;
+        this.adoption = adoption;
     }
 
     /**

@@ -280,8 +280,8 @@ public final class LocalEngine implements Engine {
                 return;
             }
             sweep = known.get().sweep();
-            holders = shards.of(database);
             sweep.begin();
+            holders = shards.of(database);
         }
         sweep.end(holders);
     }

@@ -180,38 +180,33 @@ public final class MetaClient implements MetaService {
     @Override
     public boolean hasLeader(ClusterImage known) {
         learn(known);
-        List<String> called = addresses.all();
-        List<ListenableFuture<String>> calls = called.stream().map(this::probe).toList();
-        try {
-            for (Future<String> call : Futures.inCompletionOrder(calls)) {
-                Optional<String> address = answerOf(call).filter(some -> !some.isEmpty());
+        List<ListenableFuture<Optional<String>>> calls =
+                addresses.all().stream().map(this::probe).toList();
+        for (Future<Optional<String>> call : Futures.inCompletionOrder(calls)) {
+            try {
+                Optional<String> address = call.get();
                 if (address.isPresent()) {
                     addresses.answered(address.get());
                     return true;
                 }
+            } catch (ExecutionException away) {
+                continue; // another one may answer
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         return false;
     }
 
-    /** Completes with the address if that meta node knows a leader, else with "". */
-    private ListenableFuture<String> probe(String address) {
+    /** Completes with the address if that meta node knows a leader. */
+    private ListenableFuture<Optional<String>> probe(String address) {
         return Futures.transform(
                 MetaGrpc.newFutureStub(channels.to(address))
                         .withDeadlineAfter(ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
                         .heartbeat(HeartbeatRequest.getDefaultInstance()),
-                reply -> reply.getLeaderless() ? "" : address,
+                reply -> reply.getLeaderless() ? Optional.empty() : Optional.of(address),
                 MoreExecutors.directExecutor());
-    }
-
-    private static Optional<String> answerOf(Future<String> call) throws InterruptedException {
-        try {
-            return Optional.of(call.get());
-        } catch (ExecutionException e) {
-            return Optional.empty();
-        }
     }
 
     /** A meta node that takes no part knows no leader, and no new image, while others may. */

@@ -50,8 +50,8 @@ public final class ShardCondition {
     }
 
     /**
-     * Notes a damage that the disk has refused before. To be called before anything is changed that
-     * would show it to the next start.
+     * Notes a damage whose note the disk has refused. To be called before the evidence is removed
+     * by which the next start would find it.
      */
     public void keepIfRefused() throws IOException {
         if (unkept) {

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.state;
 
 import io.annealdb.storage.DamagedException;
+import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.block.SideFiles;
 import io.annealdb.storage.disk.Directory;
@@ -32,7 +33,7 @@ public final class ShardFiles implements Closeable {
     private final Directory directory;
     private final String folder;
     private Manifest manifest;
-    private Precondition beforeChange = () -> {};
+    private FirstFailure.Step beforeChange = () -> {};
     private long nextFile;
     private volatile List<ShardFile> files;
 
@@ -75,12 +76,8 @@ public final class ShardFiles implements Closeable {
         void publish(Runnable listSwitch);
     }
 
-    /** May refuse a change of the manifest. */
-    interface Precondition {
-        void run() throws IOException;
-    }
-
-    synchronized void beforeEachChange(Precondition precondition) {
+    /** It refuses a change of the manifest by throwing. */
+    synchronized void beforeEachChange(FirstFailure.Step precondition) {
         beforeChange = precondition;
     }
 

@@ -13,6 +13,7 @@ final class MetaAddresses {
     private final boolean local;
     private volatile List<String> all;
     private volatile String preferred;
+    private long newestVersion; // under this object's lock
 
     /**
      * @param configured {@code host:port}; at least one
@@ -29,10 +30,11 @@ final class MetaAddresses {
 
     /**
      * Takes the addresses of an image. A loopback address in it is of another machine, unless this
-     * one calls meta there itself.
+     * one calls meta there itself. An older image than the newest takes no address away.
      */
-    void learn(List<String> named) {
-        List<String> known = new ArrayList<>(configured);
+    synchronized void learn(long version, List<String> named) {
+        List<String> known = new ArrayList<>(version < newestVersion ? all : configured);
+        newestVersion = Math.max(newestVersion, version);
         for (String address : named) {
             if (!known.contains(address) && (local || !HostName.isLoopback(address))) {
                 known.add(address);

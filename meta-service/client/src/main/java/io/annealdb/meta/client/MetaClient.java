@@ -78,15 +78,18 @@ public final class MetaClient implements MetaService {
         if (mayRepeat(command)) {
             return anyOf("change the cluster", stub -> stub.execute(command), true);
         }
-        // A drop that is repeated could hit what another client has made since: it is sent once, to
-        // a meta node that has just answered.
-        read(false, true);
+        read(true, false); // so a meta node that has just reached a majority is called
         return once(command);
     }
 
+    /**
+     * Not a drop, which could hit what another client has made since, nor what would fail the
+     * second time because it has succeeded the first.
+     */
     private static boolean mayRepeat(MetaCommand command) {
         return switch (command.getCommandCase()) {
-            case DROP_DATABASE, DROP_RETENTION_POLICY -> false;
+            case DROP_DATABASE, DROP_RETENTION_POLICY, DROP_USER, DROP_CONTINUOUS_QUERY -> false;
+            case CREATE_SUBSCRIPTION, DROP_SUBSCRIPTION, UNDROP -> false;
             default -> true;
         };
     }
@@ -123,7 +126,9 @@ public final class MetaClient implements MetaService {
 
     /** Calls the meta nodes of this image too from now on. */
     public void learn(ClusterImage image) {
-        addresses.learn(image.metaNodes().stream().map(MetaNodeInfo::operatorAddress).toList());
+        addresses.learn(
+                image.version(),
+                image.metaNodes().stream().map(MetaNodeInfo::operatorAddress).toList());
     }
 
     private HeldImage received(HeldImage before, ImageReply reply) {
@@ -170,6 +175,7 @@ public final class MetaClient implements MetaService {
                         stub -> stub.status(StatusRequest.getDefaultInstance()),
                         false);
         addresses.learn(
+                status.getImage().getVersion(),
                 status.getImage().getMetaNodesList().stream()
                         .map(MetaNodeProto::getOperatorAddress)
                         .toList());

@@ -8,6 +8,7 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaNodeInfo;
 import io.annealdb.proto.CreateDatabase;
 import io.annealdb.proto.DropDatabase;
+import io.annealdb.proto.DropUser;
 import io.annealdb.proto.Envelope;
 import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.HeartbeatRequest;
@@ -74,6 +75,7 @@ class MetaClientTest {
         volatile Status failing = Status.OK;
         volatile String leader = "";
         volatile boolean frozen;
+        volatile boolean isolated;
 
         FakeMeta() throws IOException {
             server =
@@ -103,6 +105,10 @@ class MetaClientTest {
 
         @Override
         public void image(ImageRequest request, StreamObserver<ImageReply> out) {
+            if (isolated && request.getLinearizable()) {
+                out.onError(Status.UNAVAILABLE.asRuntimeException());
+                return;
+            }
             out.onNext(ImageReply.getDefaultInstance());
             out.onCompleted();
         }
@@ -202,6 +208,22 @@ class MetaClientTest {
                 .isInstanceOf(MetaUnavailableException.class)
                 .hasMessageContaining("It may have happened");
         assertThat(commands()).containsExactly(0, 2, 0);
+    }
+
+    @Test
+    void aDropGoesToAMetaNodeThatReachesAMajority() throws Exception {
+        metas.get(0).isolated = true;
+        client.execute(DROP);
+        assertThat(commands()).containsExactly(0, 1, 0);
+    }
+
+    @Test
+    void whatWouldFailForHavingSucceededIsNotRepeated() {
+        metas.get(0).failing = Status.UNAVAILABLE;
+        MetaCommand drop =
+                MetaCommand.newBuilder().setDropUser(DropUser.newBuilder().setName("a")).build();
+        assertThatThrownBy(() -> client.execute(drop)).hasMessageContaining("It may have happened");
+        assertThat(commands()).containsExactly(1, 0, 0);
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.TimeDuration;
 
@@ -27,12 +27,17 @@ import org.apache.ratis.util.TimeDuration;
  * with: when others have taken their place, another client takes its own.
  */
 final class LeaderClient implements Closeable {
-    private static final long BETWEEN_ATTEMPTS_MILLIS = 100;
+    private static final TimeDuration BETWEEN_ATTEMPTS =
+            TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
 
     private final RaftProperties settings;
     private final Optional<ClusterTls> tls;
     private final RaftGroup group;
     private final Duration patience;
+
+    /** Of the call under way: Ratis asks its policy on the caller's thread. */
+    private final ThreadLocal<Long> deadline = new ThreadLocal<>();
+
     // Under this object's lock. Calls may be under way through each; members change rarely.
     private final Deque<RaftClient> made = new ArrayDeque<>();
     private Set<String> members = Set.of(); // as name@host:port
@@ -61,12 +66,25 @@ final class LeaderClient implements Closeable {
         if (current.isEmpty()) {
             throw new IOException("no member of the group is known");
         }
+        deadline.set(System.nanoTime() + patience.toNanos());
         try {
             return among(current, leads).io().send(message);
         } catch (IOException e) {
             forgetLeader();
             throw e;
+        } finally {
+            deadline.remove();
         }
+    }
+
+    /**
+     * Goes by time, not by attempts, which take seconds each where packets are dropped: a command
+     * must not take effect long after its caller has given up, and has done something else.
+     */
+    private RetryPolicy.Action afterFailure(RetryPolicy.Event attempt) {
+        return System.nanoTime() - deadline.get() < 0
+                ? () -> BETWEEN_ATTEMPTS
+                : RetryPolicy.NO_RETRY_ACTION;
     }
 
     /** It may have been started again meanwhile, and speak otherwise. */
@@ -86,12 +104,7 @@ final class LeaderClient implements Closeable {
                             .setProperties(settings)
                             .setParameters(secure ? RaftTls.client(tls.get()) : new Parameters())
                             .setRaftGroup(RaftGroup.valueOf(group.getGroupId(), current))
-                            .setRetryPolicy(
-                                    RetryPolicies.retryUpToMaximumCountWithFixedSleep(
-                                            (int) (patience.toMillis() / BETWEEN_ATTEMPTS_MILLIS),
-                                            TimeDuration.valueOf(
-                                                    BETWEEN_ATTEMPTS_MILLIS,
-                                                    TimeUnit.MILLISECONDS)))
+                            .setRetryPolicy(this::afterFailure)
                             .build());
         }
         return made.element();

@@ -14,8 +14,8 @@ import java.util.OptionalLong;
  * batch stamped at or below it, in this life or a later one. So the highest one heard counts,
  * whatever incarnation gave it and in whatever order heartbeats arrive; that of a dead node stands.
  * Kept in memory, by each meta node for itself: a meta node that has just started says nothing
- * until it has heard every registered node. Any meta node's answer may be used, for a lower bound
- * does not become wrong with age. Safe for several threads.
+ * until it has heard every registered node. An answer does not become wrong with age, but one by an
+ * image that is old already may leave a node out. Safe for several threads.
  */
 public final class ClosedStamps {
     private final Map<NodeId, Long> highest = new HashMap<>(); // under this object's lock

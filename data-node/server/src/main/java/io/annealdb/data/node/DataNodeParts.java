@@ -199,7 +199,7 @@ public final class DataNodeParts implements Closeable {
                             answer.ifPresent(
                                     reply -> {
                                         images.heardFromMeta(reply.getImageVersion());
-                                        keptDeletes.heard(reply.getClosed());
+                                        keptDeletes.received(reply);
                                         around.hybrid().resumeAbove(reply.getPromised());
                                     });
                         });

@@ -2,6 +2,7 @@ package io.annealdb.data.node;
 
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
+import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.storage.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,10 +28,15 @@ final class KeptDeletePurge {
         this.image = image;
     }
 
-    /** What meta says is the least closed stamp of all nodes; 0 says nothing. */
-    void heard(long leastClosed) {
-        if (Long.compareUnsigned(leastClosed, closed) > 0) {
-            closed = leastClosed;
+    /**
+     * Takes the least closed stamp of all nodes from an answer of meta, unless that may come from
+     * an image without the data nodes that have registered last.
+     */
+    void received(HeartbeatReply reply) {
+        boolean current =
+                !reply.getLeaderless() && reply.getImageVersion() >= image.get().version();
+        if (current && Long.compareUnsigned(reply.getClosed(), closed) > 0) {
+            closed = reply.getClosed();
         }
     }
 

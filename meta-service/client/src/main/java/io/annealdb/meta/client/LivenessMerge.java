@@ -12,7 +12,7 @@ final class LivenessMerge {
 
     private final TreeMap<Integer, NodeLivenessProto> nodes = new TreeMap<>();
     private long imageVersion;
-    private long closed; // a lower bound that one of them knows is one
+    private long closed;
     private long promised;
     private boolean heard;
     private boolean leaderless = true;
@@ -20,15 +20,22 @@ final class LivenessMerge {
     void add(HeartbeatReply reply) {
         heard = true;
         leaderless &= reply.getLeaderless();
+        addClosed(reply);
         imageVersion = Math.max(imageVersion, reply.getImageVersion());
-        if (Long.compareUnsigned(reply.getClosed(), closed) > 0) {
-            closed = reply.getClosed();
-        }
         if (Long.compareUnsigned(reply.getPromised(), promised) > 0) {
             promised = reply.getPromised();
         }
         for (NodeLivenessProto node : reply.getNodesList()) {
             nodes.merge(node.getNodeId(), node, LivenessMerge::better);
+        }
+    }
+
+    /** A meta node that lags leaves out the data nodes that have registered since (rules.md R1). */
+    private void addClosed(HeartbeatReply reply) {
+        if (reply.getImageVersion() > imageVersion
+                || reply.getImageVersion() == imageVersion
+                        && Long.compareUnsigned(reply.getClosed(), closed) > 0) {
+            closed = reply.getClosed();
         }
     }
 

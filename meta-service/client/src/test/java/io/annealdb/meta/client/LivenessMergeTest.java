@@ -35,4 +35,13 @@ class LivenessMergeTest {
         merge.add(view(7));
         assertThat(merge.result().orElseThrow().getClosed()).isEqualTo(60);
     }
+
+    @Test
+    void theClosedStampOfAMetaNodeThatLagsDoesNotCount() {
+        LivenessMerge merge = new LivenessMerge();
+        merge.add(view(6).toBuilder().setClosed(90).build());
+        merge.add(view(7).toBuilder().setClosed(40).build());
+        merge.add(view(5).toBuilder().setClosed(80).build());
+        assertThat(merge.result().orElseThrow().getClosed()).isEqualTo(40);
+    }
 }

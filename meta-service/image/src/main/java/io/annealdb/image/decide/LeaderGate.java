@@ -45,6 +45,11 @@ public final class LeaderGate {
         return witnesses.standing(image, nowMillis);
     }
 
+    /** For whoever only asks how it stands; changes nothing. */
+    public Standing peek(ClusterImage image, long nowMillis) {
+        return witnesses.peek(image, nowMillis);
+    }
+
     /** The command as it enters the log. */
     public MetaCommand admit(MetaCommand command, ClusterImage image, long nowMillis) {
         Standing standing = standing(image, nowMillis);

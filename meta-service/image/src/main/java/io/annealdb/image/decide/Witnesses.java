@@ -76,6 +76,13 @@ public final class Witnesses {
 
     /** Whether whoever leads with this image may decide. */
     public synchronized Standing standing(ClusterImage image, long nowMillis) {
+        Standing standing = peek(image, nowMillis);
+        trusted |= standing.state() == State.TRUSTED;
+        return standing;
+    }
+
+    /** The same, but it ends no wait: the image may be that of a log that is not replayed yet. */
+    public synchronized Standing peek(ClusterImage image, long nowMillis) {
         int agreeing = 0;
         for (Map.Entry<NodeId, Report> each : reports.entrySet()) {
             Report report = each.getValue();
@@ -89,11 +96,11 @@ public final class Witnesses {
             }
         }
         int registered = image.dataNodes().size();
-        trusted |=
+        boolean confirmed =
                 registered == 0
                         || agreeing > registered / 2
                         || nowMillis - startMillis >= PATIENCE.toMillis();
-        return trusted
+        return trusted || confirmed
                 ? new Standing(State.TRUSTED, "")
                 : new Standing(State.WAITING, waiting(agreeing, registered));
     }

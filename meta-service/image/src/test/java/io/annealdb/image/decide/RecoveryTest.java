@@ -167,4 +167,11 @@ class RecoveryTest {
         own.run(register("data-9", "folder-9"));
         assertThat(own.error(recover(other))).contains("c2", "data nodes of its own");
     }
+
+    @Test
+    void aStatusCallBeforeTheLogIsReplayedEndsNoWait() {
+        putBack(cluster.image);
+        assertThat(gate.peek(ClusterImage.EMPTY, SOON).why()).isEmpty();
+        assertThat(ask(createDatabase("new")).getDoubt()).isEqualTo(DoubtProto.NOT_CONFIRMED_YET);
+    }
 }

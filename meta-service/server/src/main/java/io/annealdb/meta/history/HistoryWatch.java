@@ -66,7 +66,7 @@ public final class HistoryWatch implements CommandGate {
 
     /** Why the operator must act before this node may decide by an image; {@code ""} if it may. */
     public String doubt(ClusterImage image) {
-        String doubt = gate.standing(image, clock.millis()).why();
+        String doubt = gate.peek(image, clock.millis()).why();
         return doubt.isEmpty()
                 ? stranger.filter(caller -> isStillThere(caller, image))
                         .map(s -> s.describe(image))

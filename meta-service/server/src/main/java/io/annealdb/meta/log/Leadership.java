@@ -1,8 +1,10 @@
 package io.annealdb.meta.log;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -32,6 +34,10 @@ public final class Leadership {
     }
 
     private final List<Listener> listeners = new ArrayList<>();
+
+    /** Those that have failed to take up the lead, for want of a thread perhaps. */
+    private final Set<Listener> failed = new LinkedHashSet<>();
+
     private Optional<BooleanSupplier> elected = Optional.empty(); // and whether it may decide
     private boolean leads;
     private long changes;
@@ -40,7 +46,7 @@ public final class Leadership {
     synchronized void listen(Listener listener) {
         listeners.add(listener);
         if (leads) {
-            tell(listener::gained);
+            notifyOf(true, listener);
         }
     }
 
@@ -62,7 +68,12 @@ public final class Leadership {
         if (now != leads) {
             leads = now;
             LOG.info(now ? "This meta node leads." : "This meta node leads no more.");
-            listeners.forEach(listener -> tell(now ? listener::gained : listener::lost));
+            listeners.forEach(listener -> notifyOf(now, listener));
+        } else {
+            for (Listener listener : List.copyOf(failed)) {
+                notifyOf(false, listener); // ends what it has begun
+                notifyOf(true, listener);
+            }
         }
     }
 
@@ -75,12 +86,20 @@ public final class Leadership {
         }
     }
 
-    /** Whatever a listener does, the others hear it, and the log goes on. */
-    private static void tell(Runnable news) {
+    /** Whatever a listener does, the others are notified, and the log goes on. */
+    private void notifyOf(boolean gained, Listener listener) {
+        failed.remove(listener);
         try {
-            news.run();
-        } catch (RuntimeException e) {
-            LOG.warn("A change of leadership was not heard by everybody here.", e);
+            if (gained) {
+                listener.gained();
+            } else {
+                listener.lost();
+            }
+        } catch (RuntimeException | Error e) {
+            LOG.warn("A part of this meta node has not followed the change of leader.", e);
+            if (gained) {
+                failed.add(listener);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.annealdb.data.account;
 import com.codahale.metrics.Meter;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.image.ClusterView;
+import io.annealdb.image.ClusterImage;
 import io.annealdb.image.account.UserInfo;
 import io.annealdb.meta.client.account.AccessRefusedException;
 import io.annealdb.meta.client.account.Credentials;
@@ -10,6 +11,7 @@ import io.annealdb.meta.client.account.PasswordMemory;
 import io.annealdb.meta.client.account.UserToken;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -18,7 +20,7 @@ import java.util.random.RandomGenerator;
  * newer one. Any thread may use it.
  */
 public final class Accounts {
-    private static final String WRONG = "authorization failed";
+    static final String WRONG = "authorization failed";
 
     private final AccountSettings settings;
     private final ClusterView cluster;
@@ -73,7 +75,7 @@ public final class Accounts {
             return Access.EVERYTHING;
         }
         if (cluster.image().users().isEmpty() && newest.image().users().isEmpty()) {
-            return new FirstUserAccess();
+            return new FirstUserAccess(() -> !cluster.image().users().isEmpty());
         }
         try {
             Credentials given =
@@ -86,7 +88,17 @@ public final class Accounts {
                     given instanceof Credentials.Password pair
                             ? byPassword(pair, address)
                             : byToken((Credentials.Token) given);
-            return new UserAccess(known, () -> newest.image().user(known.name()));
+            boolean byToken = given instanceof Credentials.Token;
+            Function<ClusterImage, Optional<UserInfo>> same =
+                    image ->
+                            image.user(known.name())
+                                    .filter(
+                                            now ->
+                                                    byToken
+                                                            || now.password()
+                                                                    .equals(known.password()));
+            return new UserAccess(
+                    known, () -> same.apply(cluster.image()), () -> same.apply(newest.image()));
         } catch (AccessRefusedException e) {
             refused.mark();
             throw e;

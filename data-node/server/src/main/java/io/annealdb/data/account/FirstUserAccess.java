@@ -4,6 +4,7 @@ import io.annealdb.meta.client.account.AccessRefusedException;
 import io.annealdb.query.ast.AccountStatement;
 import io.annealdb.query.ast.Statement;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * As long as there is no user, anyone may make the first one, an admin, and nothing else. What
@@ -12,8 +13,20 @@ import java.util.List;
 final class FirstUserAccess implements Access {
     private static final String NO_ADMIN = "create admin user first or disable authentication";
 
+    private final BooleanSupplier hasUsers;
+
+    /**
+     * @param hasUsers asked once the statements are there: a body may take hours to arrive
+     */
+    FirstUserAccess(BooleanSupplier hasUsers) {
+        this.hasUsers = hasUsers;
+    }
+
     @Override
     public void checkQuery(List<Statement> statements, String database) {
+        if (hasUsers.getAsBoolean()) {
+            throw AccessRefusedException.unknown(Accounts.WRONG);
+        }
         if (statements.isEmpty()
                 || !(statements.get(0) instanceof AccountStatement.CreateUser first
                         && first.admin())) {

@@ -10,19 +10,24 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What one user may do, as the image said when the request came. What that one forbids is looked up
- * in the newest: a privilege may just have been granted through another node.
+ * What one user may do, by this node's image at the time of the check: a body may take hours to
+ * arrive. What that image forbids is looked up in the newest: a privilege may just have been
+ * granted through another node.
  */
 final class UserAccess implements Access {
     private final UserInfo user;
-    private final Supplier<Optional<UserInfo>> now;
+    private final Supplier<Optional<UserInfo>> here;
+    private final Supplier<Optional<UserInfo>> atMeta;
 
     /**
-     * @param now the same user as meta knows them; empty if there is none any more
+     * @param here the same user in this node's image; empty if the credentials are not valid there
+     * @param atMeta likewise, as meta knows them
      */
-    UserAccess(UserInfo user, Supplier<Optional<UserInfo>> now) {
+    UserAccess(
+            UserInfo user, Supplier<Optional<UserInfo>> here, Supplier<Optional<UserInfo>> atMeta) {
         this.user = user;
-        this.now = now;
+        this.here = here;
+        this.atMeta = atMeta;
     }
 
     @Override
@@ -32,10 +37,14 @@ final class UserAccess implements Access {
 
     private void check(Consumer<UserInfo> rules) {
         try {
-            rules.accept(user);
+            rules.accept(here.get().orElseThrow(UserAccess::withdrawn));
         } catch (AccessRefusedException refused) {
-            rules.accept(now.get().orElseThrow(() -> refused));
+            rules.accept(atMeta.get().orElseThrow(UserAccess::withdrawn));
         }
+    }
+
+    private static AccessRefusedException withdrawn() {
+        return AccessRefusedException.unknown(Accounts.WRONG);
     }
 
     @Override

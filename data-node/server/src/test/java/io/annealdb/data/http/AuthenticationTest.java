@@ -1,11 +1,13 @@
 package io.annealdb.data.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.annealdb.data.account.Access;
 import io.annealdb.data.account.AccountSettings;
 import io.annealdb.image.account.PasswordHash;
 import io.annealdb.meta.client.MetaUnavailableException;
@@ -18,10 +20,13 @@ import io.annealdb.proto.GrantPrivilege;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.PrivilegeProto;
 import io.annealdb.proto.SetPassword;
+import io.annealdb.query.ast.AccountStatement;
+import io.annealdb.query.ast.Statement;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -324,5 +329,30 @@ class AuthenticationTest {
                                         .startsWith(
                                                 "Audit: jdoe at 127.0.0.1: DROP DATABASE db:"
                                                         + " refused: "));
+    }
+
+    /** The statements of a request may arrive long after its headers. */
+    @Test
+    void nobodyIsTheFirstUserOnceThereIsOne() throws MetaUnavailableException {
+        Access early = api.accounts.of("", "", "", "host");
+        rootAndJdoe();
+        List<Statement> admin = List.of(new AccountStatement.CreateUser("eve", "eve", true));
+        assertThatThrownBy(() -> early.checkQuery(admin, "")).hasMessage("authorization failed");
+    }
+
+    @Test
+    void aRequestUnderWayHasNoRightsOnceItsPasswordIsChanged() throws MetaUnavailableException {
+        rootAndJdoe();
+        Access root = api.accounts.of("root", "root", "", "host");
+        Access jdoe = api.accounts.of("jdoe", "jdoe", "", "host");
+        root.checkAdmin();
+        change(
+                MetaCommand.newBuilder()
+                        .setSetPassword(
+                                SetPassword.newBuilder().setUser("root").setPassword(hash("new"))));
+        change(MetaCommand.newBuilder().setDropUser(DropUser.newBuilder().setName("jdoe")));
+        create("jdoe", true);
+        assertThatThrownBy(jdoe::checkAdmin).hasMessage("authorization failed");
+        assertThatThrownBy(root::checkAdmin).hasMessage("authorization failed");
     }
 }

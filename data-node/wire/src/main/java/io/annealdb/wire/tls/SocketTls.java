@@ -51,7 +51,7 @@ public final class SocketTls {
         parameters.setApplicationProtocols(protocols);
         secured.setSSLParameters(parameters);
         secured.startHandshake();
-        opened(secured);
+        opened(secured, connected);
         return secured;
     }
 
@@ -84,7 +84,7 @@ public final class SocketTls {
         secured.setSSLParameters(parameters);
         try {
             secured.startHandshake();
-            opened(secured);
+            opened(secured, accepted);
             return secured;
         } catch (IOException e) {
             refusals.refused(accepted.getRemoteSocketAddress(), e);
@@ -92,8 +92,9 @@ public final class SocketTls {
         }
     }
 
-    private void opened(SSLSocket socket) {
-        tls.opened(socket.getSession(), () -> !socket.isClosed(), () -> close(socket));
+    /** To close the secured one would wait for a write that a frozen peer blocks. */
+    private void opened(SSLSocket secured, Socket plain) {
+        tls.opened(secured.getSession(), () -> !plain.isClosed(), () -> close(plain));
     }
 
     private static void close(Socket socket) {

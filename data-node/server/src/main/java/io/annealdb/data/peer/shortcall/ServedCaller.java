@@ -27,6 +27,7 @@ final class ServedCaller {
     static final byte TAKES_SIGNS = 1;
 
     private final Frames frames;
+    private final Runnable disconnect;
     private final Identity identity;
     private final ShortCallServer.Service service;
     private final long idleLooksMax;
@@ -39,11 +40,17 @@ final class ServedCaller {
     private boolean wasAnswering; // as looks
 
     /**
+     * @param disconnect does not wait for a write that a frozen caller blocks, as closing TLS would
      * @param idleLooksMax after more in a row its connection is closed
      */
     ServedCaller(
-            Frames frames, Identity identity, ShortCallServer.Service service, long idleLooksMax) {
+            Frames frames,
+            Runnable disconnect,
+            Identity identity,
+            ShortCallServer.Service service,
+            long idleLooksMax) {
         this.frames = frames;
+        this.disconnect = disconnect;
         this.identity = identity;
         this.service = service;
         this.idleLooksMax = idleLooksMax;
@@ -93,7 +100,7 @@ final class ServedCaller {
         asked = false;
         wasAnswering = now;
         if (!now && looks > idleLooksMax) {
-            frames.close();
+            disconnect.run();
         }
         if (now && looks > 0 && takesSigns && gotOn) {
             gotOn = false;

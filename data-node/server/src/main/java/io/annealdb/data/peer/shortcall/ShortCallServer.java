@@ -148,7 +148,13 @@ public final class ShortCallServer implements Closeable {
         Scheduler.Task stranger = threads.after(GREETING_MAX, () -> closeQuietly(connection));
         try (connection;
                 Frames frames = greeted(connection)) {
-            ServedCaller caller = new ServedCaller(frames, identity, service, idleLooksMax);
+            ServedCaller caller =
+                    new ServedCaller(
+                            frames,
+                            () -> closeQuietly(connection),
+                            identity,
+                            service,
+                            idleLooksMax);
             if (caller.greets(key)) {
                 stranger.cancel();
                 callers.add(caller);

@@ -123,9 +123,10 @@ class ShortCallsTest {
                 Socket client = new Socket(port.getInetAddress(), port.getLocalPort());
                 Socket accepted = port.accept()) {
             Anybody identity = new Anybody();
+            Frames served = new Frames(accepted);
             ServedCaller caller =
                     new ServedCaller(
-                            new Frames(accepted), identity, (question, goesOn) -> question, 2);
+                            served, served::close, identity, (question, goesOn) -> question, 2);
             threads.execute(() -> assertThatThrownBy(caller::serve));
             Frames frames = new Frames(client);
             for (int call = 0; call < 10; call++) {

@@ -26,11 +26,8 @@ final class ForwardingRoom {
 
     /** Room for one write, however many queues hold it; empty if there is not so much left. */
     Optional<Lease> tryTake(long bytes) {
-        if (taken.addAndGet(bytes) > bytesMax) {
-            taken.addAndGet(-bytes);
-            return Optional.empty();
-        }
-        return Optional.of(new Lease(bytes));
+        long before = taken.getAndUpdate(now -> now + bytes > bytesMax ? now : now + bytes);
+        return before + bytes > bytesMax ? Optional.empty() : Optional.of(new Lease(bytes));
     }
 
     /** For what a write that was admitted needs besides: later ones find less room. */

@@ -9,6 +9,7 @@ import io.annealdb.data.write.PointsWriter;
 import io.annealdb.data.write.WriteOutcome;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
+import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.SubscriptionInfo;
 import io.annealdb.points.Rows;
 import java.io.Closeable;
@@ -85,11 +86,23 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
     @Override
     public WriteOutcome write(
             String database, String retentionPolicy, Rows rows, Consistency level) {
-        WriteOutcome outcome = points.write(database, retentionPolicy, rows, level);
+        String policy = named(database, retentionPolicy);
+        WriteOutcome outcome = points.write(database, policy, rows, level);
         if (settings.enabled() && outcome instanceof WriteOutcome.Written) {
-            forward(database, retentionPolicy, rows);
+            forward(database, policy, rows);
         }
         return outcome;
+    }
+
+    /** The default may be another policy by the time that the owners have answered. */
+    private String named(String database, String policyOrNone) {
+        ClusterImage image = cluster.image();
+        return image.subscriptions().isEmpty()
+                ? policyOrNone
+                : image.database(database)
+                        .flatMap(known -> known.policy(policyOrNone))
+                        .map(RetentionPolicyInfo::name)
+                        .orElse(policyOrNone);
     }
 
     private void forward(String database, String policyOrNone, Rows rows) {

@@ -136,4 +136,35 @@ class SubscribedWriterTest implements ClusterView {
             http.stop(0);
         }
     }
+
+    /**
+     * Else the points would go to the subscribers of a policy that has become the default since.
+     */
+    @Test
+    void theDefaultPolicyIsLookedUpOnce() throws Exception {
+        meta.execute(
+                MetaCommand.newBuilder()
+                        .setCreateDatabase(CreateDatabase.newBuilder().setName("db"))
+                        .build());
+        SubscriptionProto.Builder subscription =
+                SubscriptionProto.newBuilder()
+                        .setDatabase("db")
+                        .setRetentionPolicy("autogen")
+                        .setName("s")
+                        .addDestinations("udp://127.0.0.1:9");
+        meta.execute(
+                MetaCommand.newBuilder()
+                        .setCreateSubscription(
+                                CreateSubscription.newBuilder().setSubscription(subscription))
+                        .build());
+        try (SubscribedWriter writer =
+                new SubscribedWriter(
+                        (database, policy, rows, level) -> new WriteOutcome.PolicyNotFound(policy),
+                        this,
+                        new SubscriberSettings(true, Duration.ofSeconds(9), false, "", 2, 9),
+                        new MetricRegistry())) {
+            assertThat(writer.write("db", "", rows("m v=1 1"), Consistency.ONE))
+                    .isEqualTo(new WriteOutcome.PolicyNotFound("autogen"));
+        }
+    }
 }

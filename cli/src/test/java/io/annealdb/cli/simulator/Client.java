@@ -20,6 +20,9 @@ import java.util.TreeMap;
  * meet; notes in the ledger what it is told. Several of its operations may be under way at once.
  */
 final class Client {
+    private static final List<Consistency> LEVELS =
+            List.of(Consistency.ANY, Consistency.ONE, Consistency.QUORUM, Consistency.ALL);
+
     private static final List<String> MEASUREMENTS = List.of("cpu", "mem");
     private static final List<String> FIELDS = List.of("v", "w", "s");
     private static final Duration GROUP = Duration.ofDays(7);
@@ -64,7 +67,7 @@ final class Client {
         } else if (mixes && chance.in(0.1)) {
             mix(through, chance.of(some));
         } else {
-            write(through, chance.of(List.of(Consistency.values())));
+            write(through, chance.of(LEVELS));
         }
     }
 

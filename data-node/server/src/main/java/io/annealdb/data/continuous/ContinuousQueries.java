@@ -88,6 +88,9 @@ public final class ContinuousQueries implements Closeable {
     /** Queries of which a run was too much: they go on in short steps until nothing is due. */
     private final Set<Long> inShortSteps = new HashSet<>();
 
+    /** Queries whose warnings are in the log: most would be the same at each run. */
+    private final Set<Long> warned = new HashSet<>();
+
     /** The id of the last query of a full batch; 0 after one that took all that was due. */
     private long lastInTurn;
 
@@ -170,6 +173,7 @@ public final class ContinuousQueries implements Closeable {
         resting.keySet().retainAll(ids);
         owed.keySet().retainAll(ids);
         inShortSteps.retainAll(ids);
+        warned.retainAll(ids);
         List<Due> due = new ArrayList<>();
         for (ContinuousQueryInfo query : inTurn(queries)) {
             if (due.size() < TAKEN_MAX && !rests(query) && !runsElsewhere(query, image)) {
@@ -326,6 +330,9 @@ public final class ContinuousQueries implements Closeable {
     /** Whether it is done with; else it is due again. */
     private boolean run(Due due) {
         ContinuousQueryInfo info = due.query();
+        if (cluster.image().continuousQuery(info.id()).isEmpty()) {
+            return true; // dropped while the runs before it were at work
+        }
         String database =
                 cluster.image().database(info.databaseId()).map(DatabaseInfo::name).orElse("");
         if (due.run().to() < info.ranTo()) {
@@ -365,6 +372,11 @@ public final class ContinuousQueries implements Closeable {
                             time(due.run().start()),
                             time(due.run().end()),
                             Duration.between(start, steady.instant()).toMillis());
+                }
+                if (answer.incomplete().isEmpty()
+                        && !answer.warnings().isEmpty()
+                        && warned.add(info.id())) {
+                    LOG.warn("{}: {}", named(info, database), answer.warnings());
                 }
             }
         } catch (QueryException e) {

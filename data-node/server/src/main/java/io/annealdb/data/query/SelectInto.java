@@ -23,7 +23,7 @@ import java.util.Map;
  * columns fields, but for the tags of top() and bottom(). A row that has no value is no point.
  *
  * <pre>
- *   QueryResult ─▶ batches of points ─▶ PointsWriter, at {@code one} ─▶ how many were written
+ *   QueryResult ─▶ batches of points ─▶ PointsWriter ─▶ how many were written
  * </pre>
  */
 final class SelectInto {
@@ -167,7 +167,7 @@ final class SelectInto {
     }
 
     private void store(String database, String policy, Rows rows, Outcome sum) {
-        WriteOutcome outcome = points.write(database, policy, rows, Consistency.ONE);
+        WriteOutcome outcome = points.write(database, policy, rows, Consistency.EACH_LIVE);
         if (outcome instanceof WriteOutcome.Written all) {
             sum.written += rows.size() - all.dropped();
             sum.dropped += all.dropped();

@@ -11,6 +11,11 @@ public enum Consistency {
     /** One owner, or a durable hint. */
     ANY,
     ONE,
+    /**
+     * One owner, but each that lives is waited for: whichever is read next has the rows. For what
+     * statements write; clients cannot ask for it.
+     */
+    EACH_LIVE,
     /** More than half of the owners. */
     QUORUM,
     ALL;
@@ -21,7 +26,7 @@ public enum Consistency {
      */
     public int needed(int owners) {
         return switch (this) {
-            case ANY, ONE -> 1;
+            case ANY, ONE, EACH_LIVE -> 1;
             case QUORUM -> owners / 2 + 1;
             case ALL -> Math.max(1, owners);
         };

@@ -154,7 +154,7 @@ final class ShardFanOut {
         }
         if (phase != Phase.UNDECIDED) {
             keepLate();
-        } else if (!waiting || reached() && !awaitsOwn()) {
+        } else if (!waiting || reached() && !awaitsOwn() && !awaitsEach()) {
             conclude();
         }
     }
@@ -166,6 +166,13 @@ final class ShardFanOut {
 
     private boolean reached() {
         return !owners.othersHaveCome() && owners.acknowledgements() >= owners.needed();
+    }
+
+    /** Whether the level waits for a peer that it could do without. */
+    private boolean awaitsEach() {
+        return level == Consistency.EACH_LIVE
+                && Iterables.any(
+                        owners.all(), owner -> isAwaited(owner) && !sender.isUnderWayHere(owner));
     }
 
     /** Whether only this node's own copy is awaited, and not for long yet. */

@@ -1,6 +1,7 @@
 package io.annealdb.data.continuous;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.image.ClusterView;
@@ -20,6 +21,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.CreateContinuousQuery;
 import io.annealdb.proto.CreateDatabase;
+import io.annealdb.proto.DropContinuousQuery;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.NodeLivenessProto;
 import io.annealdb.proto.RegisterDataNode;
@@ -425,6 +427,31 @@ class ContinuousQueriesTest {
         jumped = Duration.ZERO;
         time.pass(Duration.ofSeconds(10));
 
+        assertThat(runs).containsExactly("13:00-13:01");
+    }
+
+    @Test
+    void aQueryThatIsDroppedWhileItWaitsForItsTurnDoesNotRun() throws MetaUnavailableException {
+        nodes.subList(1, 3).forEach(node -> node.queries.close());
+        execute(
+                MetaCommand.newBuilder()
+                        .setCreateContinuousQuery(
+                                CreateContinuousQuery.newBuilder()
+                                        .setDatabase("db")
+                                        .setName("second")
+                                        .setText(
+                                                "CREATE CONTINUOUS QUERY second ON db BEGIN SELECT max(v) INTO y FROM m GROUP BY time(1m) END")));
+        MetaCommand.Builder drop =
+                MetaCommand.newBuilder()
+                        .setDropContinuousQuery(
+                                DropContinuousQuery.newBuilder()
+                                        .setDatabase("db")
+                                        .setName("second"));
+        time.pass(Duration.ofSeconds(30));
+        runs.clear();
+        during = () -> assertThatCode(() -> execute(drop)).doesNotThrowAnyException();
+        late = Duration.ofMinutes(1); // both are due at the next look
+        time.pass(Duration.ofSeconds(5));
         assertThat(runs).containsExactly("13:00-13:01");
     }
 }

@@ -114,6 +114,16 @@ class ShardFanOutTest {
     }
 
     @Test
+    void whatAStatementWritesWaitsForEachOwnerThatLivesAndNeedsOne() {
+        scene.peers.storing(1).away(2);
+        CompletableFuture<Result> written = write(Consistency.EACH_LIVE);
+        assertThat(written).isNotDone();
+        scene.peers.callsTo(3).get(0).fails();
+        assertThat(written).isCompletedWithValue(ACKNOWLEDGED);
+        assertThat(scene.kept).hasSize(2);
+    }
+
+    @Test
     void anOwnerThatNeverAnswersHasMissedTheWriteAtTheTimeout() {
         scene.peers.storing(1);
         CompletableFuture<Result> all = write(Consistency.ALL);

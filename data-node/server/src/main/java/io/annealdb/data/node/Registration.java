@@ -118,6 +118,7 @@ public final class Registration {
      */
     Joined join() throws IOException {
         Optional<NodeRecord> before = NodeRecord.read(directory);
+        ClusterImage known = images.image(); // first: the watch may overtake the answer
         ClusterImage image = meta.image(true);
         if (before.isPresent() && !before.get().clusterId().equals(image.clusterId())) {
             throw new StartException(
@@ -133,7 +134,7 @@ public final class Registration {
                             + "/"
                             + ImageCache.FILE);
         }
-        images.checkHistory(images.image(), image);
+        images.checkHistory(known, image);
         if (before.isEmpty() && isKnownWithAnotherFolder(image)) {
             LOG.warn(
                     "Node {} has had another data folder. It goes on with the empty {}, as after"

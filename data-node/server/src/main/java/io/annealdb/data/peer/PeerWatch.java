@@ -29,6 +29,9 @@ public final class PeerWatch implements Closeable {
     /** How often a peer that has said "nothing waits" is asked again. */
     private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
 
+    /** Only a node that was frozen has an older confirmation: hints have piled up meanwhile. */
+    private static final Duration CONFIRMED_MAX = Duration.ofSeconds(15);
+
     /** A confirmation counts if it was asked for in a later millisecond. */
     private static final Duration NEXT_MILLI = Duration.ofMillis(2);
 
@@ -237,13 +240,14 @@ public final class PeerWatch implements Closeable {
     }
 
     private List<NodeId> notConfirmedAfter(long millis) {
+        long after = Math.max(millis, clock.millis() - CONFIRMED_MAX.toMillis());
         List<NodeId> unconfirmed = new ArrayList<>();
         for (DataNodeInfo node : image.get().dataNodes()) {
             Asked state = asked.get(node.id());
             boolean confirmed =
                     state != null
                             && state.tried
-                            && (state.confirmedMillis > millis || !health.live(node.id()));
+                            && (state.confirmedMillis > after || !health.live(node.id()));
             if (!confirmed && !node.id().equals(self)) {
                 unconfirmed.add(node.id());
             }

@@ -12,6 +12,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PeerWatchTest {
@@ -47,6 +48,29 @@ class PeerWatchTest {
         assertThat(watch.behind(new ShardId(8))).isEmpty();
         cluster.time.pass(Duration.ofMillis(10));
         assertThat(watch.behind(filled)).isEmpty();
+        watch.close();
+    }
+
+    @Test
+    void aNodeThatWasFrozenIsBehindUntilItHasAskedAgain() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        ClusterImage image = cluster.node(1).images().image();
+        AtomicLong frozenSeconds = new AtomicLong();
+        PeerWatch watch =
+                new PeerWatch(
+                        new NodeId(1),
+                        () -> image,
+                        PeerWatchTest::withoutHints,
+                        new PeerHealth(new MetricRegistry()),
+                        cluster.time,
+                        () -> cluster.time.instant().plusSeconds(frozenSeconds.get()));
+        watch.start();
+        cluster.time.pass(Duration.ofSeconds(30));
+        assertThat(watch.behind()).isEmpty();
+        frozenSeconds.set(60);
+        assertThat(watch.behind()).containsExactly(new NodeId(2), new NodeId(3));
+        cluster.time.pass(Duration.ofSeconds(1));
+        assertThat(watch.behind()).isEmpty();
         watch.close();
     }
 }

@@ -187,6 +187,11 @@ public interface Shard {
      */
     FileIntake receiveFiles() throws IOException;
 
+    /**
+     * Ends the intake that is open, if there is one; its whole files are part of the shard then.
+     */
+    void endIntake() throws IOException;
+
     /** To read again what is on disk, and find what has rotted there. */
     ShardScrub scrub();
 

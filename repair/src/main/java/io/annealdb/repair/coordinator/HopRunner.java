@@ -11,6 +11,7 @@ import io.annealdb.repair.owner.HopFailedException;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import java.util.OptionalInt;
 
 /** Has one hop run at its source, and keeps its counters when it fails. */
 final class HopRunner {
@@ -39,10 +40,15 @@ final class HopRunner {
         this.times = times;
     }
 
-    Attempt run(RepairJob job, ShardId shard, int index, HopReport before) {
+    Attempt run(RepairJob job, ShardId shard, int index, HopReport before, int sourceLoss) {
         HopTask order =
                 new HopTask(
-                        job.name(), shard, before.hop(), job.order().rate(), times.hopTimeout());
+                        job.name(),
+                        shard,
+                        before.hop(),
+                        job.order().rate(),
+                        times.hopTimeout(),
+                        OptionalInt.of(sourceLoss));
         Watch watch = new Watch(job.id(), shard, index, before);
         try {
             HopReport report = owners.runHop(order, watch).after(before);

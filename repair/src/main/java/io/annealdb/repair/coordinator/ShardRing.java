@@ -292,7 +292,8 @@ final class ShardRing {
         }
         int index = next.getAsInt();
         HopReport before = plan.reports().get(index);
-        HopRunner.Attempt attempt = tools.runner().run(job, shard, index, before);
+        int sourceLoss = copies.last().roots().get(before.hop().from()).loss();
+        HopRunner.Attempt attempt = tools.runner().run(job, shard, index, before, sourceLoss);
         HopReport report = attempt.report();
         if (attempt instanceof HopRunner.Attempt.Finished) {
             log.info(

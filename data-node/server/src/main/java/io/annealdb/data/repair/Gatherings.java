@@ -54,7 +54,8 @@ final class Gatherings {
     }
 
     /**
-     * A coordinator takes the successor for filled by what it has gathered of the source.
+     * For the hop of a coordinator of an older release, which does not say what it has gathered. A
+     * check in between passes for its gathering.
      *
      * @throws IOException if the copy has lost something since
      */

@@ -65,6 +65,7 @@ public final class RepairCalls implements Closeable {
     private final NodeId self;
     private final OwnCopies copies;
     private final Gatherings gatherings = new Gatherings();
+    private final ResetGates resetGates = new ResetGates();
     private final OwnRoots roots;
     private final Admission admission;
     private final Engine engine;
@@ -155,9 +156,7 @@ public final class RepairCalls implements Closeable {
         admission.checkSource(own);
         int losses = own.losses();
         try {
-            if (!order.repairId().equals(Admission.NO_JOB)) {
-                gatherings.requireAsGathered(own);
-            }
+            requireAsGathered(own, order);
             HopReport report =
                     source(own, order, admission.watched(progress, order.repairId(), own)).run();
             if (report.phase().finished() && own.losses() != losses) {
@@ -173,6 +172,18 @@ public final class RepairCalls implements Closeable {
         } catch (IOException | RuntimeException e) {
             failures.mark();
             throw e;
+        }
+    }
+
+    /** A coordinator takes the successor for filled by what it has gathered of the source. */
+    private void requireAsGathered(Shard own, HopTask order) throws IOException {
+        if (order.sourceLoss().isPresent()) {
+            if (own.health() != ShardHealth.WHOLE
+                    && roots.loss(own.losses()) != order.sourceLoss().getAsInt()) {
+                throw Gatherings.lostMeanwhile(own);
+            }
+        } else if (!order.repairId().equals(Admission.NO_JOB)) {
+            gatherings.requireAsGathered(own);
         }
     }
 
@@ -210,16 +221,23 @@ public final class RepairCalls implements Closeable {
         }
         Shard own = copies.owned(order.shard());
         admission.check(own, order.repairId());
-        return new OwnerReset(
-                        order,
-                        own,
-                        replica(own),
-                        peers,
-                        clock,
-                        admission.watched(progress, order.repairId(), own),
-                        guarded(order.rate()),
-                        OwnerReset.BATCH_VALUES_MAX)
-                .run(adoption.missed(own).isPresent());
+        ResetGates.Gate gate = resetGates.of(order.shard());
+        gate.beginReset();
+        try {
+            own.endIntake(); // of a copy without a job: its whole files are compared too
+            return new OwnerReset(
+                            order,
+                            own,
+                            replica(own),
+                            peers,
+                            clock,
+                            admission.watched(progress, order.repairId(), own),
+                            guarded(order.rate()),
+                            OwnerReset.BATCH_VALUES_MAX)
+                    .run(adoption.missed(own).isPresent());
+        } finally {
+            gate.endReset();
+        }
     }
 
     public void ringEnded(RingEnded ended) {
@@ -298,13 +316,17 @@ public final class RepairCalls implements Closeable {
         try {
             Shard own = copies.owned(shard);
             return new RowIntake(
-                    own,
-                    admission.admitted(own, repairId),
-                    !repairId.equals(Admission.NO_JOB),
-                    guarded(0));
+                    own, admission.admitted(own, repairId), gateOf(repairId, shard), guarded(0));
         } catch (IOException e) {
             throw new RefusedException("shard " + shard + " cannot be opened: " + e);
         }
+    }
+
+    /** Empty for a job, whose hops and resets take turns. */
+    private Optional<ResetGates.Gate> gateOf(String repairId, ShardId shard) {
+        return repairId.equals(Admission.NO_JOB)
+                ? Optional.of(resetGates.of(shard))
+                : Optional.empty();
     }
 
     /**
@@ -333,11 +355,18 @@ public final class RepairCalls implements Closeable {
         }
     }
 
+    private CopySession intake(String repairId, ShardId id) throws IOException {
+        Shard shard = toFill(repairId, id);
+        return new ShardIntake(
+                shard, replica(shard), admission.admitted(shard, repairId), guarded(0));
+    }
+
     public CopySession copyShard(String repairId, ShardId id) {
         try {
-            Shard shard = toFill(repairId, id);
-            return new ShardIntake(
-                    shard, replica(shard), admission.admitted(shard, repairId), guarded(0));
+            Optional<ResetGates.Gate> gate = gateOf(repairId, id);
+            return gate.isPresent()
+                    ? gate.get().pass(() -> intake(repairId, id))
+                    : intake(repairId, id);
         } catch (IOException e) {
             throw new RefusedException("shard " + id + " cannot be opened: " + e);
         }

@@ -7,25 +7,31 @@ import io.annealdb.repair.compare.PushSession.PushOutcome;
 import io.annealdb.repair.compare.Throttle;
 import io.annealdb.storage.Shard;
 import java.io.IOException;
+import java.util.Optional;
 
 /** The end of a push: each chunk of rows is on this node's disk before the next is taken. */
 final class RowIntake implements PushSession {
     private final Shard shard;
     private final Runnable admission;
-    private final boolean ofAJob;
+    private final Optional<ResetGates.Gate> withoutJob;
     private final Throttle throttle;
     private long points;
     private long values;
 
     /**
      * @param admission throws once this push has no business here any more
-     * @param ofAJob whether that can be known; else rows may come when all of it is long forgotten
+     * @param withoutJob present if that cannot be known: rows may come when all of it is long
+     *     forgotten
      * @param throttle what this node's writes leave of the disk
      */
-    RowIntake(Shard shard, Runnable admission, boolean ofAJob, Throttle throttle) {
+    RowIntake(
+            Shard shard,
+            Runnable admission,
+            Optional<ResetGates.Gate> withoutJob,
+            Throttle throttle) {
         this.shard = shard;
         this.admission = admission;
-        this.ofAJob = ofAJob;
+        this.withoutJob = withoutJob;
         this.throttle = throttle;
     }
 
@@ -34,10 +40,16 @@ final class RowIntake implements PushSession {
         throttle.beforeSending(chunk.length);
         admission.run();
         Rows rows = RowsCodec.decode(chunk, 0, chunk.length);
-        if (ofAJob) {
+        if (withoutJob.isEmpty()) {
             shard.store(rows);
         } else {
-            shard.storeUnsettled(rows);
+            withoutJob
+                    .get()
+                    .pass(
+                            () -> {
+                                shard.storeUnsettled(rows);
+                                return rows;
+                            });
         }
         points += rows.size();
         values += rows.valueCount();

@@ -3,6 +3,7 @@ package io.annealdb.data.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import io.annealdb.data.peer.NodeCalls;
@@ -12,6 +13,7 @@ import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.DeleteOutcome;
 import io.annealdb.data.write.WriteOutcome;
+import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
@@ -42,9 +44,11 @@ import io.annealdb.storage.disk.SimulatedDirectory.Backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -419,6 +423,51 @@ class SettlingTest {
         assertThatThrownBy(() -> hop(1, 2)).hasMessageContaining("its source has lost a part");
         ask(1, leastClosed(), "r-2");
         hop(1, 2);
+    }
+
+    @Test
+    void aCheckHidesNoLossFromTheHopOfAJob() throws Exception {
+        int whole = ask(1, leastClosed(), "r-2").loss();
+        shard(1).markIncomplete("a test");
+        int damaged = calls(1).roots(RootsQuestion.plain(List.of(SHARD))).get(0).loss();
+        assertThatThrownBy(() -> hopAfterGathering(whole))
+                .hasMessageContaining("its source has lost a part");
+        hopAfterGathering(damaged);
+    }
+
+    private void hopAfterGathering(int loss) throws Exception {
+        Hop hop = new Hop(new NodeId(1), new NodeId(2));
+        HopTask order =
+                new HopTask("r-2", SHARD, hop, 0, Duration.ofSeconds(60), OptionalInt.of(loss));
+        calls(1).runHop(
+                        OrderCodec.decode(OrderCodec.encode(order), hop.from(), order.timeout()),
+                        HopMonitor.SILENT);
+    }
+
+    @Test
+    void anExchangeWithoutAJobBringsNothingIntoACopyThatIsBeingReset() throws Exception {
+        long at = anOwnerFromThePast();
+        byte[] purged = RowsCodec.encode(old("m v=7 " + (T0 + 5)));
+        PushSession late = calls(3).push("", SHARD);
+        List<Throwable> refusals = new ArrayList<>();
+        reset(
+                at,
+                new HopMonitor() {
+                    @Override
+                    public void report(HopReport report) {
+                        refusals.add(catchThrowable(() -> late.send(purged)));
+                    }
+
+                    @Override
+                    public boolean cancelled() {
+                        return false;
+                    }
+                });
+        assertThat(refusals)
+                .isNotEmpty()
+                .allSatisfy(e -> assertThat(e).hasMessageContaining("is being reset"));
+        late.send(purged);
+        assertThat(shard(3).root()).isEqualTo(shard(1).root());
     }
 
     /** Such a gathering has no fence, and no owner epoch once it has crossed the network. */

@@ -528,6 +528,14 @@ public final class HeldShard implements Shard {
     }
 
     @Override
+    public void endIntake() throws IOException {
+        LocalShard now = open;
+        if (now != null) { // a shard with an intake does not rest
+            now.endIntake();
+        }
+    }
+
+    @Override
     public ShardScrub scrub() {
         return new HeldScrub();
     }

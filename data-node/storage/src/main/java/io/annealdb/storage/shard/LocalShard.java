@@ -398,6 +398,14 @@ public final class LocalShard implements Shard {
     }
 
     @Override
+    public void endIntake() throws IOException {
+        LocalIntake last = intake.getAndSet(null);
+        if (last != null) {
+            last.close();
+        }
+    }
+
+    @Override
     public ShardScrub scrub() {
         return new LocalScrub(state, upkeep);
     }
@@ -466,11 +474,8 @@ public final class LocalShard implements Shard {
     /** Closes without a flush; a merge or a copy that is under way is given up. */
     public void close() throws IOException {
         state.beginClosing();
-        LocalIntake last = intake.getAndSet(null);
         try {
-            if (last != null) {
-                last.close();
-            }
+            endIntake();
         } finally {
             state.close();
         }

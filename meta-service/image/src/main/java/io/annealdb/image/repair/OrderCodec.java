@@ -14,6 +14,7 @@ import io.annealdb.repair.ring.Hop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,8 +23,9 @@ public final class OrderCodec {
     private OrderCodec() {}
 
     public static HopOrder encode(HopTask order) {
-        return HopOrder.newBuilder()
-                .setRepairId(order.repairId())
+        HopOrder.Builder message = HopOrder.newBuilder();
+        order.sourceLoss().ifPresent(message::setSourceLoss);
+        return message.setRepairId(order.repairId())
                 .setShardId(order.shard().value())
                 .setTo(order.hop().to().value())
                 .setRate(order.rate())
@@ -40,7 +42,10 @@ public final class OrderCodec {
                 new ShardId(order.getShardId()),
                 new Hop(self, new NodeId(order.getTo())),
                 order.getRate(),
-                timeout);
+                timeout,
+                order.hasSourceLoss()
+                        ? OptionalInt.of(order.getSourceLoss())
+                        : OptionalInt.empty());
     }
 
     public static ResetOrder encode(ResetTask order) {

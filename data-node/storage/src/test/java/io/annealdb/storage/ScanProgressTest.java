@@ -238,4 +238,27 @@ class ScanProgressTest {
                 .mapToObj(s -> "m,s=" + s + " a " + time)
                 .toArray(String[]::new);
     }
+
+    @Test
+    void theRowsOfSeveralShardsAddUpToTheLimit() throws IOException {
+        ShardView.Scan scan = rows(false, 3);
+        assertThat(read(shard("m,s=1 a 51", "m,s=1 a 50", "m,s=2 a 50"), scan)).hasSize(2);
+        assertThat(read(shard("m,s=1 a 40", "m,s=2 a 40", "m,s=3 a 40"), scan)).hasSize(3);
+        assertThat(read(shard("m,s=1 a 30", "m,s=2 a 30", "m,s=3 a 30"), scan))
+                .containsExactly("m,s=2", "m,s=3");
+        assertThat(read(shard("m,s=1 a 20", "m,s=2 a 20", "m,s=3 a 20"), scan))
+                .containsExactly("m,s=3");
+        assertThat(read(shard("m,s=1 a 45"), scan)).as("newer than a row that counted").hasSize(1);
+    }
+
+    @Test
+    void noRowCountsTwice() throws IOException {
+        ShardView.Scan scan = rows(true, 2);
+        Shard first = shard("m a 10");
+        read(first, scan);
+        read(first, scan);
+        read(shard("m a 10"), scan);
+        assertThat(read(shard("m a 20"), scan)).containsExactly("m");
+        assertThat(read(shard("m a 30"), scan)).isEmpty();
+    }
 }

@@ -56,6 +56,14 @@ final class AnsweredSeries {
     /** Those that were used or added last are at the end. */
     private final List<Answer> answers = new ArrayList<>();
 
+    private final RowTally tally = new RowTally();
+
+    /** As {@link RowTally#add}. */
+    synchronized void count(
+            long[] given, long begin, long end, long rowsMax, RoaringBitmap answered) {
+        tally.add(given, begin, end, rowsMax, answered);
+    }
+
     synchronized boolean isEmpty() {
         return answers.isEmpty();
     }

@@ -5,6 +5,7 @@ import io.annealdb.points.ScanProgress;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,13 +21,17 @@ final class ShardProgress {
     /** A part passes on so many series at once. */
     private static final int BUFFERED = 256;
 
+    private static final long[] NONE = {};
+
     private final ShardView.Scan scan;
     private final Function<String, Map<String, Set<FieldType>>> fieldsOfShard;
     private final AnsweredSeries before;
     private final long begin;
     private final long end;
     private final Map<String, Map<String, Set<FieldType>>> fields = new HashMap<>();
-    private final RoaringBitmap answered = new RoaringBitmap(); // guarded by this, as the next
+    private final RoaringBitmap answered = new RoaringBitmap(); // guarded by this, as the rest
+    private long[] partly = NONE; // entries of a RowTally
+    private int partlyCount;
     private int unfinishedParts;
 
     ShardProgress(
@@ -70,6 +75,7 @@ final class ShardProgress {
     synchronized void start(Set<String> measurements, int parts) {
         if (scan.filteredRowsMax() == Long.MAX_VALUE) {
             measurements.forEach(name -> fields.put(name, scannedFields(name)));
+            fields.values().removeIf(Map::isEmpty); // none of their series is answered here
         }
         unfinishedParts = parts;
     }
@@ -79,29 +85,67 @@ final class ShardProgress {
         return new Part();
     }
 
-    private synchronized void add(int[] series, int count, boolean last) {
-        answered.addN(series, 0, count);
-        if (last && --unfinishedParts == 0 && !answered.isEmpty()) {
+    /**
+     * @param entries of a {@link RowTally}
+     */
+    private synchronized void add(long[] entries, int count) {
+        for (int i = 0; i < count; i++) {
+            if (RowTally.rows(entries[i]) == Part.ALL) {
+                answered.add(RowTally.series(entries[i]));
+            } else if (partlyCount < RowTally.SERIES_MAX) {
+                if (partlyCount == partly.length) {
+                    partly = Arrays.copyOf(partly, Math.max(BUFFERED, 2 * partlyCount));
+                }
+                partly[partlyCount++] = entries[i];
+            }
+        }
+    }
+
+    private synchronized void finishPart() {
+        if (--unfinishedParts > 0) {
+            return;
+        }
+        if (partlyCount > 0) {
+            long[] given = Arrays.copyOf(partly, partlyCount);
+            partly = NONE;
+            partlyCount = 0;
+            Arrays.sort(given);
+            before.count(given, begin, end, scan.filteredRowsMax(), answered);
+        }
+        if (!answered.isEmpty()) {
             before.add(new AnsweredSeries.Answer(answered, fields, end));
         }
     }
 
     /** Takes the series that one part answers. For one thread at a time. */
     final class Part {
-        private final int[] series = new int[BUFFERED];
+        /** In place of a number of rows. */
+        private static final int ALL = 0;
+
+        private final long[] entries = new long[BUFFERED];
         private int count;
 
         void answered(int id) {
-            if (count == series.length) {
-                add(series, count, false);
+            note(RowTally.entry(id, ALL));
+        }
+
+        /** A series has fewer rows here than the limit, and at least one. */
+        void partlyAnswered(int id, long rows) {
+            note(RowTally.entry(id, rows));
+        }
+
+        private void note(long entry) {
+            if (count == entries.length) {
+                add(entries, count);
                 count = 0;
             }
-            series[count++] = id;
+            entries[count++] = entry;
         }
 
         /** All its series were read; once. */
         void finish() {
-            add(series, count, true);
+            add(entries, count);
+            finishPart();
         }
     }
 }

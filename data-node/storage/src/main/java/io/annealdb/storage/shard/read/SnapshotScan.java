@@ -57,7 +57,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         : null;
     }
 
-    /** Has it report the series that reach the limit; before the first row. */
+    /** Has it report how far each series gets towards the limit; before the first row. */
     SnapshotScan reportingTo(ShardProgress.Part part) {
         progress = part;
         return this;
@@ -93,13 +93,15 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private boolean startNext() {
         if (progress != null && given >= rowsMax) {
             progress.answered(current.id());
+        } else if (progress != null && given > 0 && rowsMax != Long.MAX_VALUE) {
+            progress.partlyAnswered(current.id(), given);
         }
+        given = 0;
         while (series.hasNext()) {
             current = series.next();
             places.find(current.id());
             lanes = lanesOf.of(current.key());
             if (!lanes.isEmpty()) {
-                given = 0;
                 if (edges != null && takeEdge()) {
                     return true;
                 }

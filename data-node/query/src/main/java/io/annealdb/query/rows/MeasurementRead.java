@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,7 +132,8 @@ public final class MeasurementRead {
         List<MeasurementRead> out = new ArrayList<>();
         for (int next = 0; next < reads.size(); ) {
             MeasurementRead first = reads.get(next++);
-            Set<String> names = new HashSet<>(first.names);
+            Set<String> names =
+                    new LinkedHashSet<>(first.names); // in order they are sorted at once
             Map<String, FieldType> fields = new HashMap<>(first.found.fields());
             boolean shared = first.found.goesWith(fields);
             long bytes = first.found.nameBytes();

@@ -5,6 +5,7 @@ import io.annealdb.points.MeasurementRange;
 import io.annealdb.storage.series.Names;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Picks the measurements of a range out of any number, in any order, and holds twice as many at
@@ -12,13 +13,23 @@ import java.util.List;
  */
 final class FirstNames implements Names.Visitor {
     private final MeasurementRange range;
+    private final Predicate<String> wanted;
     private List<String> names = new ArrayList<>();
 
     /** No name after it is in the range; null while any may be. */
     private String last;
 
-    FirstNames(MeasurementRange range) {
+    /**
+     * @param wanted other names do not count
+     */
+    FirstNames(MeasurementRange range, Predicate<String> wanted) {
         this.range = range;
+        this.wanted = wanted;
+    }
+
+    /** Names up to this one are not wanted; null for none. */
+    String after() {
+        return range.after();
     }
 
     @Override
@@ -26,7 +37,7 @@ final class FirstNames implements Names.Visitor {
         if (last != null && name.compareTo(last) >= 0) {
             return false;
         }
-        if (!range.isBefore(name)) {
+        if (!range.isBefore(name) && wanted.test(name)) {
             names.add(name);
             if (names.size() / 2 >= range.max()) {
                 names = new ArrayList<>(sorted());

@@ -122,7 +122,7 @@ final class SeriesCatalog {
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
         RoaringBitmap wanted = some;
         if (!range.isAll()) {
-            SortedSet<String> names = measurements(some, range);
+            SortedSet<String> names = measurements(some, new FirstNames(range, name -> true));
             // Also one whose series go meanwhile: a shorter answer would say that none follows.
             names.forEach(name -> found.put(name, new TreeSet<>()));
             if (range.after() != null || names.size() == range.max()) {
@@ -152,9 +152,8 @@ final class SeriesCatalog {
     }
 
     /** The measurements of some series that are in a range. */
-    SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
-        FirstNames first = new FirstNames(range);
-        forEachSubset(some, subset -> subset.forEachMeasurement(range.after(), first));
+    SortedSet<String> measurements(RoaringBitmap some, FirstNames first) {
+        forEachSubset(some, subset -> subset.forEachMeasurement(first.after(), first));
         return first.sorted();
     }
 

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -509,7 +510,13 @@ public final class SeriesIndex implements Closeable {
 
     /** The measurements of some series that are in a range. */
     public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
-        return catalog.measurements(some, range);
+        return measurements(some, range, name -> true);
+    }
+
+    /** The same among the names that pass a test; those far outside the range are not tested. */
+    public SortedSet<String> measurements(
+            RoaringBitmap some, MeasurementRange range, Predicate<String> wanted) {
+        return catalog.measurements(some, new FirstNames(range, wanted));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -70,6 +71,22 @@ final class FileNames implements Names {
     @Override
     public RoaringBitmap of(String name) {
         return of(table, Terms.named(start, name));
+    }
+
+    /** In one pass over the table. */
+    @Override
+    public RoaringBitmap ofAny(List<String> names) {
+        byte[][] terms = new byte[names.size()][];
+        Arrays.setAll(terms, i -> Terms.named(start, names.get(i)));
+        Arrays.sort(terms, Arrays::compareUnsigned);
+        RoaringBitmap found = new RoaringBitmap();
+        TableCursor cursor = table.cursor();
+        for (int i = 0; i < terms.length && cursor.seek(terms[i], terms[i].length); i++) {
+            if (cursor.isAt(terms[i], terms[i].length)) {
+                Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+            }
+        }
+        return found;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.annealdb.storage.series;
 
 import io.annealdb.points.regex.TextPattern;
+import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Texts, and which series have each: the measurements, or the values of a tag. */
@@ -10,6 +11,13 @@ public interface Names {
 
     /** The series that have a name; a bitmap of the caller's own. */
     RoaringBitmap of(String name);
+
+    /** The series that have any of some names; a bitmap of the caller's own. */
+    default RoaringBitmap ofAny(List<String> names) {
+        RoaringBitmap found = new RoaringBitmap();
+        names.forEach(name -> Bitmaps.addTo(found, of(name)));
+        return found;
+    }
 
     /** The series of all names that match; a bitmap of the caller's own. */
     RoaringBitmap matching(TextPattern pattern);

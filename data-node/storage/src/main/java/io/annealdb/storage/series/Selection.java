@@ -4,7 +4,10 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -104,10 +107,29 @@ public final class Selection {
     private RoaringBitmap listed(SeriesPredicate.Any names, RoaringBitmap among) {
         PatternMatches.Known known = matches.of(names);
         if (!known.tried().contains(RoaringBitmap.and(among, series.numbers()))) {
-            known = known.and(series.numbers(), ofAny(names, among));
+            known = known.and(series.numbers(), ofNames(names, among));
             matches.keep(names, known);
         }
         return RoaringBitmap.and(known.matching(), series.numbers());
+    }
+
+    /** The measurements are looked up together, and so are the values of each tag. */
+    private RoaringBitmap ofNames(SeriesPredicate.Any names, RoaringBitmap among) {
+        RoaringBitmap found = new RoaringBitmap();
+        List<String> measurements = new ArrayList<>();
+        Map<String, List<String>> values = new HashMap<>();
+        for (SeriesPredicate part : names.parts()) {
+            if (part instanceof SeriesPredicate.MeasurementIs is) {
+                measurements.add(is.name());
+            } else if (part instanceof SeriesPredicate.TagIs is && !is.value().isEmpty()) {
+                values.computeIfAbsent(is.tag(), first -> new ArrayList<>()).add(is.value());
+            } else {
+                Bitmaps.addTo(found, of(part, among));
+            }
+        }
+        found.or(series.measurements().ofAny(measurements));
+        values.forEach((tag, some) -> found.or(series.values(tag).ofAny(some)));
+        return found;
     }
 
     /**

@@ -537,8 +537,20 @@ class SeriesIndexTest {
                 Pattern.compile("#").matcher(form).replaceAll(digit -> "" + random.nextInt(4)));
     }
 
+    /** Names in no order, some twice, some that no series has. */
+    private static SeriesPredicate longList(Random random) {
+        List<SeriesPredicate> names = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            names.add(
+                    i % 10 == 0
+                            ? new SeriesPredicate.MeasurementIs("m" + random.nextInt(20))
+                            : new SeriesPredicate.TagIs("host", "h" + random.nextInt(500)));
+        }
+        return new SeriesPredicate.Any(names);
+    }
+
     private static SeriesPredicate predicate(Random random, int depth) {
-        return switch (random.nextInt(depth == 0 ? 7 : 10)) {
+        return switch (random.nextInt(depth == 0 ? 7 : 11)) {
             case 0 -> new SeriesPredicate.Every();
             case 1 -> new SeriesPredicate.MeasurementIs("m" + random.nextInt(9));
             case 2 -> new SeriesPredicate.MeasurementMatches(pattern(random, "m"));
@@ -550,6 +562,7 @@ class SeriesIndexTest {
             case 5 -> new SeriesPredicate.TagIs("nothing", random.nextBoolean() ? "" : "x");
             case 6 -> new SeriesPredicate.SeriesIs(key(random.nextInt(400)));
             case 7 -> new SeriesPredicate.Not(predicate(random, depth - 1));
+            case 10 -> longList(random);
             case 8 ->
                     new SeriesPredicate.All(
                             List.of(predicate(random, depth - 1), predicate(random, depth - 1)));

@@ -12,6 +12,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.disk.MemoryDirectory;
@@ -117,6 +118,8 @@ class MergedNamesTest {
                 assertUnion(names -> names.tagValues(where, TAGS, Page.Wanted.all()).names());
                 assertUnion(names -> fields(names, where));
                 assertFieldsOneByOne(where);
+                assertFieldsOneByOne(
+                        new SeriesPredicate.MeasurementMatches(TextPattern.compile("m")));
                 assertThat(merged().count(where, true).exact())
                         .isEqualTo(merged().series(where, Page.Wanted.all()).names().size());
             }

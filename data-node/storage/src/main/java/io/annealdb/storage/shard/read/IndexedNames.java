@@ -35,7 +35,19 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedSet<String> measurements(SeriesPredicate predicate, MeasurementRange range) {
+        if (range.after() != null
+                && knowsVisibleCheaply()
+                && predicate instanceof SeriesPredicate.MeasurementMatches some) {
+            // A later page: to select the series first would try all names again for each.
+            return index.measurements(
+                    visible(new SeriesPredicate.Every()), range, some.pattern()::find);
+        }
         return index.measurements(visible(predicate), range);
+    }
+
+    /** Whether asking for all visible series costs little more than asking for some. */
+    protected boolean knowsVisibleCheaply() {
+        return true;
     }
 
     @Override

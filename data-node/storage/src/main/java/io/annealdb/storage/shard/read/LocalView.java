@@ -255,6 +255,11 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
+    protected boolean knowsVisibleCheaply() {
+        return !hasDeletes();
+    }
+
+    @Override
     public boolean mayHold(long minTime, long maxTime) {
         return geometry.range().start() <= maxTime && minTime < geometry.range().end();
     }
@@ -407,8 +412,7 @@ public final class LocalView extends IndexedNames implements ShardView {
             return List.of();
         }
         Map<String, ScanLanes> lanesOf = new HashMap<>();
-        for (String name :
-                scan.series().onlyMeasurement().map(Set::of).orElseGet(series::measurements)) {
+        for (String name : measurements(scan.series(), series)) {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
@@ -531,5 +535,13 @@ public final class LocalView extends IndexedNames implements ShardView {
             }
             snapshot.close();
         }
+    }
+
+    /** Those of the series, and perhaps more: to find out which have any, all names are walked. */
+    private static Set<String> measurements(SeriesPredicate predicate, Candidates series) {
+        return predicate
+                .onlyMeasurements()
+                .filter(named -> named.size() <= 2L * series.size())
+                .orElseGet(series::measurements);
     }
 }

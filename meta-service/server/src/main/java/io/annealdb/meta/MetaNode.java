@@ -27,6 +27,7 @@ import io.annealdb.meta.repair.BackgroundRepair;
 import io.annealdb.meta.repair.CertificateAges;
 import io.annealdb.meta.repair.LiveProgress;
 import io.annealdb.meta.repair.RepairRunner;
+import io.annealdb.points.time.FrozenTime;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.PeerReply;
 import io.annealdb.proto.RegisterMetaNode;
@@ -135,7 +136,9 @@ public final class MetaNode implements Closeable {
                                 seams.metrics()));
         clusterMark.refuseForeign();
 
-        LivenessTable liveness = new LivenessTable(seams.steady());
+        FrozenTime frozen = new FrozenTime(seams.steady());
+        parts.push(seams.scheduler().every(FrozenTime.TICK, frozen::millis)::cancel);
+        LivenessTable liveness = new LivenessTable(seams.steady(), frozen::millis);
         CertificateAges ages = new CertificateAges(log::image, seams.clock(), seams.metrics());
         LiveProgress progress = new LiveProgress(seams.metrics(), ages);
         RepairRunner repairs =

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Who lives, by the heartbeats that this meta node has heard; never in the log. A node that was not
@@ -26,14 +27,28 @@ public final class LivenessTable {
     /** Silence after which it is dead. */
     public static final Duration DEAD_AFTER = Duration.ofSeconds(10);
 
-    private record Heard(long atMillis, HeartbeatRequest request) {}
+    /**
+     * @param frozenMillis of this process, until then
+     */
+    private record Heard(long atMillis, long frozenMillis, HeartbeatRequest request) {}
 
     private final InstantSource clock;
+    private final LongSupplier frozenMillis;
     private final long startMillis;
     private final ClosedStamps closed = new ClosedStamps();
     private final Map<Integer, Heard> byNode = new HashMap<>(); // under this object's lock
 
+    /** Of a process that never stands still. */
     public LivenessTable(InstantSource clock) {
+        this(clock, () -> 0);
+    }
+
+    /**
+     * @param frozenMillis for how long this process has stood still so far: that is nobody's
+     *     silence
+     */
+    public LivenessTable(InstantSource clock, LongSupplier frozenMillis) {
+        this.frozenMillis = frozenMillis;
         this.clock = clock;
         this.startMillis = clock.millis();
     }
@@ -49,7 +64,9 @@ public final class LivenessTable {
                 || request.getIncarnation() >= before.request().getIncarnation()
                 || request.getIncarnation() < 0
                         && clock.millis() - before.atMillis() >= SUSPECT_AFTER.toMillis()) {
-            byNode.put(request.getNodeId(), new Heard(clock.millis(), request));
+            byNode.put(
+                    request.getNodeId(),
+                    new Heard(clock.millis(), frozenMillis.getAsLong(), request));
         }
     }
 
@@ -59,11 +76,17 @@ public final class LivenessTable {
     }
 
     public Liveness stateOf(NodeId node) {
-        long silent = clock.millis() - lastHeard(node);
+        long silent = silence(node);
         if (silent < SUSPECT_AFTER.toMillis()) {
             return Liveness.ALIVE;
         }
         return silent < DEAD_AFTER.toMillis() ? Liveness.SUSPECT : Liveness.DEAD;
+    }
+
+    private synchronized long silence(NodeId node) {
+        Heard heard = byNode.get(node.value());
+        long passed = clock.millis() - lastHeard(node);
+        return passed - (frozenMillis.getAsLong() - (heard == null ? 0 : heard.frozenMillis()));
     }
 
     /** Of this table's clock; when this meta node started, if the node was not heard since. */

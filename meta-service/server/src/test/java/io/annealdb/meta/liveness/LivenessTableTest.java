@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.decide.Decisions;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.time.FrozenTime;
 import io.annealdb.proto.DebtProto;
 import io.annealdb.proto.HeartbeatRequest;
 import io.annealdb.proto.HintQueueProto;
@@ -134,5 +135,23 @@ class LivenessTableTest {
                                 .build());
         millis += 10_000;
         assertThat(table.queues(image).get(0).getHintsList()).hasSize(2);
+    }
+
+    @Test
+    void theTimeInWhichThisProcessWasFrozenIsNobodysSilence() {
+        FrozenTime frozen = new FrozenTime(clock);
+        LivenessTable table = new LivenessTable(clock, frozen::millis);
+        for (int second = 0; second < 12; second++) {
+            millis += 1_000;
+            table.heard(beat(ONE, 1).build());
+            frozen.millis();
+        }
+        millis += 600_000;
+        assertThat(table.living(image)).containsExactly(ONE);
+        for (int second = 0; second < 10; second++) {
+            millis += 1_000;
+            frozen.millis();
+        }
+        assertThat(table.living(image)).isEmpty();
     }
 }

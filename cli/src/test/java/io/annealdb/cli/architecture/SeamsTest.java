@@ -23,6 +23,7 @@ class SeamsTest {
             Set.of(
                     "io.annealdb.meta.log.Leadership",
                     "io.annealdb.meta.log.RaftLog",
+                    "io.annealdb.meta.log.LeaderClient",
                     // Waits for threads of its own to end, whatever the wall clock says.
                     "io.annealdb.meta.repair.RepairRunner",
                     "io.annealdb.repair.compare.Sleeper",

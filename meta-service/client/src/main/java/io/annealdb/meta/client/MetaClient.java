@@ -23,6 +23,7 @@ import io.annealdb.proto.StatusRequest;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.wire.Channels;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -47,6 +48,9 @@ public final class MetaClient implements MetaService {
     /** For one attempt: longer than meta takes to elect a leader. */
     static final Duration ATTEMPT = Duration.ofSeconds(8);
 
+    /** Longer than the attempts at seven meta nodes take. */
+    private static final Duration SENT_WITHIN = Duration.ofMinutes(1);
+
     /** Longer than a new member takes to catch up, and its leader to answer another one. */
     private static final Duration CHANGE_OF_MEMBERS = Duration.ofSeconds(90);
 
@@ -57,6 +61,7 @@ public final class MetaClient implements MetaService {
 
     private final Channels channels;
     private final MetaAddresses addresses;
+    private final Deadline.Ticker ticker;
 
     /** The last image that was asked for, or one that a stream has made of it. */
     private final AtomicReference<HeldImage> held = new AtomicReference<>(HeldImage.NONE);
@@ -65,6 +70,11 @@ public final class MetaClient implements MetaService {
      * @param addresses {@code host:port} of each meta node's operator port; at least one
      */
     public MetaClient(Channels channels, List<String> addresses) {
+        this(channels, addresses, Deadline.getSystemTicker());
+    }
+
+    MetaClient(Channels channels, List<String> addresses, Deadline.Ticker ticker) {
+        this.ticker = ticker;
         this.channels = channels;
         this.addresses = new MetaAddresses(addresses);
     }
@@ -75,11 +85,23 @@ public final class MetaClient implements MetaService {
     }
 
     private MetaReply send(MetaCommand command) throws MetaUnavailableException {
+        Deadline wanted = Deadline.after(SENT_WITHIN.toSeconds(), TimeUnit.SECONDS, ticker);
         if (mayRepeat(command)) {
-            return anyOf("change the cluster", stub -> stub.execute(command), true);
+            return anyOf("change the cluster", stub -> execute(stub, command, wanted), true);
         }
         read(true, false); // so a meta node that has just reached a majority is called
-        return once(command);
+        return once(command, wanted);
+    }
+
+    /** After a freeze of this process it could undo what was done elsewhere meanwhile. */
+    private static MetaReply execute(
+            MetaGrpc.MetaBlockingStub stub, MetaCommand command, Deadline wanted) {
+        if (wanted.isExpired()) {
+            throw Status.CANCELLED
+                    .withDescription("not sent: the command is over a minute old")
+                    .asRuntimeException();
+        }
+        return stub.execute(command);
     }
 
     /**
@@ -94,10 +116,10 @@ public final class MetaClient implements MetaService {
         };
     }
 
-    private MetaReply once(MetaCommand command) throws MetaUnavailableException {
+    private MetaReply once(MetaCommand command, Deadline wanted) throws MetaUnavailableException {
         String address = addresses.preferred();
         try {
-            return stub(address, ATTEMPT).execute(command);
+            return execute(stub(address, ATTEMPT), command, wanted);
         } catch (StatusRuntimeException e) {
             MetaUnavailableException.throwIfRefused(e);
             throw new MetaUnavailableException(

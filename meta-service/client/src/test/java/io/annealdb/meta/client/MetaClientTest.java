@@ -25,6 +25,7 @@ import io.annealdb.wire.Channels;
 import io.annealdb.wire.Identity;
 import io.annealdb.wire.TransportSecurity;
 import io.annealdb.wire.WireServer;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -223,6 +225,25 @@ class MetaClientTest {
         MetaCommand drop =
                 MetaCommand.newBuilder().setDropUser(DropUser.newBuilder().setName("a")).build();
         assertThatThrownBy(() -> client.execute(drop)).hasMessageContaining("It may have happened");
+        assertThat(commands()).containsExactly(1, 0, 0);
+    }
+
+    @Test
+    void aProcessThatWasFrozenSendsItsCommandToNoOtherNode() {
+        Deadline.Ticker frozenInTheFirstCall =
+                new Deadline.Ticker() {
+                    @Override
+                    public long nanoTime() {
+                        return TimeUnit.HOURS.toNanos(metas.get(0).commands.get());
+                    }
+                };
+        client =
+                new MetaClient(
+                        channels,
+                        metas.stream().map(meta -> meta.address).toList(),
+                        frozenInTheFirstCall);
+        metas.get(0).failing = Status.UNAVAILABLE;
+        assertThatThrownBy(() -> client.execute(CREATE)).hasMessageContaining("over a minute old");
         assertThat(commands()).containsExactly(1, 0, 0);
     }
 

@@ -34,6 +34,7 @@ import io.annealdb.proto.StatusReply;
 import io.annealdb.proto.StatusRequest;
 import io.annealdb.repair.compare.Sleeper;
 import io.annealdb.repair.job.RepairJob;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -143,12 +144,21 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
 
     /** A leader that has just started may have to hear from data nodes first. */
     private MetaReply propose(MetaCommand command) throws NoLeaderException, InterruptedException {
-        MetaReply reply = log.propose(completed(command));
+        MetaReply reply = proposeIfAwaited(command);
         for (int i = 0; i < DOUBT_LOOKS && reply.getDoubt() == DoubtProto.NOT_CONFIRMED_YET; i++) {
             Sleeper.THREAD.sleep(DOUBT_LOOK);
-            reply = log.propose(completed(command));
+            reply = proposeIfAwaited(command);
         }
         return reply;
+    }
+
+    /** A caller that has gone may have had the command executed elsewhere, and others after it. */
+    private MetaReply proposeIfAwaited(MetaCommand command) throws NoLeaderException {
+        Context call = Context.current();
+        if (call.isCancelled() || call.getDeadline() != null && call.getDeadline().isExpired()) {
+            throw Status.CANCELLED.withDescription("Its caller has gone.").asRuntimeException();
+        }
+        return log.propose(completed(command));
     }
 
     private static boolean mayStopJobs(MetaCommand command) {

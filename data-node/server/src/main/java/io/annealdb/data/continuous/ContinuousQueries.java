@@ -34,6 +34,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,13 +53,19 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * So no interval is left out, and none is run by two nodes unless meta takes one of them for dead;
- * then the same points are written twice. One thread looks and runs; nothing else touches its maps.
+ * that one runs it once more when it finds out. One thread looks and runs; nothing else touches its
+ * maps.
  */
 public final class ContinuousQueries implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ContinuousQueries.class);
 
     /** Runs that a node takes at a time: what it has taken, others leave to it. */
     private static final int TAKEN_MAX = 16;
+
+    /** Meta gives no run to another node so soon: it takes ten seconds to count as dead. */
+    private static final Duration SURELY_OWN = Duration.ofSeconds(5);
+
+    private static final Duration REPEATED_WITHIN = Duration.ofHours(1);
 
     /** After a run that may succeed another time. */
     private static final Duration REST = Duration.ofSeconds(10);
@@ -87,6 +94,9 @@ public final class ContinuousQueries implements Closeable {
 
     /** Queries of which a run was too much: they go on in short steps until nothing is due. */
     private final Set<Long> inShortSteps = new HashSet<>();
+
+    /** Runs that another node may have taken over, and until when they are tried. */
+    private final Map<Due, Instant> toRepeat = new LinkedHashMap<>();
 
     /** Queries whose warnings are in the log: most would be the same at each run. */
     private final Set<Long> warned = new HashSet<>();
@@ -147,18 +157,56 @@ public final class ContinuousQueries implements Closeable {
     }
 
     private void look() {
+        repeat();
         try {
             List<Due> taken;
             do {
+                Instant claimed = steady.instant();
                 taken = take(due());
                 List<ContinuousRunProto> ended = new ArrayList<>();
                 for (Due each : taken) {
                     ended.add(each.message().setDone(run(each)).build());
                 }
+                if (Duration.between(claimed, steady.instant()).compareTo(SURELY_OWN) > 0) {
+                    noteThoseTakenOver(taken);
+                }
                 end(ended);
             } while (!taken.isEmpty() && !closed);
         } catch (MetaUnavailableException e) {
             LOG.debug("Continuous queries wait for meta.", e);
+        }
+    }
+
+    /**
+     * This node may have been frozen between reading and writing, and have overwritten what another
+     * one has made of more points since.
+     */
+    private void noteThoseTakenOver(List<Due> taken) {
+        ClusterImage image = newestOrEmpty();
+        for (Due each : taken) {
+            boolean own =
+                    image.continuousQuery(each.query().id())
+                            .flatMap(ContinuousQueryInfo::run)
+                            .filter(run -> run.node().equals(self))
+                            .isPresent();
+            if (!own) {
+                toRepeat.put(each, steady.instant().plus(REPEATED_WITHIN));
+            }
+        }
+    }
+
+    private ClusterImage newestOrEmpty() {
+        try {
+            return cluster.linearizable();
+        } catch (MetaUnavailableException e) {
+            return ClusterImage.EMPTY;
+        }
+    }
+
+    private void repeat() {
+        toRepeat.values().removeIf(until -> steady.instant().isAfter(until));
+        if (!toRepeat.isEmpty() && !isInMinority()) {
+            toRepeat.keySet().removeIf(each -> !rests(each.query()) && run(each));
         }
     }
 

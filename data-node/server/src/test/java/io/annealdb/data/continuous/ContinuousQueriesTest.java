@@ -253,9 +253,13 @@ class ContinuousQueriesTest {
 
     /** It can tell meta nothing any more, and the others notice. */
     private void die(Node node) {
+        node.queries.close();
+        silence(node);
+    }
+
+    private void silence(Node node) {
         int id = nodes.indexOf(node) + 1;
         node.dead = true;
-        node.queries.close();
         meta.setLiveness(
                 List.of(NodeLivenessProto.newBuilder().setNodeId(id).setState("dead").build()));
         for (Node other : nodes) {
@@ -453,5 +457,22 @@ class ContinuousQueriesTest {
         late = Duration.ofMinutes(1); // both are due at the next look
         time.pass(Duration.ofSeconds(5));
         assertThat(runs).containsExactly("13:00-13:01");
+    }
+
+    /** What it writes when it goes on was made of fewer points than the other node has had. */
+    @Test
+    void aNodeThatWasFrozenRepeatsTheRunThatAnotherHasTakenOver() {
+        time.pass(Duration.ofSeconds(30));
+        during =
+                () -> {
+                    during = () -> {};
+                    Node frozen = nodes.stream().filter(this::runsNow).findFirst().orElseThrow();
+                    silence(frozen);
+                    time.pass(Duration.ofSeconds(20));
+                    frozen.dead = false;
+                };
+        time.pass(Duration.ofSeconds(55));
+        assertThat(runs)
+                .containsExactly("12:59-13:00", "13:00-13:01", "13:00-13:01", "13:00-13:01");
     }
 }

@@ -269,7 +269,7 @@ public final class LocalReads implements ShardReads {
         }
         try {
             return trouble(shards.open(image, place.get()));
-        } catch (IOException | DamagedException e) {
+        } catch (IOException | DamagedException | RefusedException e) {
             return e.getMessage();
         }
     }

@@ -75,6 +75,8 @@ public final class OwnedShards {
     /** The last image that has placed shards here, also if some could not be opened. */
     private ClusterImage taken = ClusterImage.EMPTY;
 
+    private volatile Optional<String> superseded = Optional.empty();
+
     public OwnedShards(Engine engine, NodeId self) {
         this.engine = engine;
         this.self = self;
@@ -83,6 +85,10 @@ public final class OwnedShards {
 
     /** This node's copy of a shard that the image places here. */
     public Shard open(ClusterImage image, ShardPlace place) throws IOException {
+        Optional<String> refusal = superseded;
+        if (refusal.isPresent()) {
+            throw new RefusedException(refusal.get());
+        }
         Optional<Shard> held = engine.shard(place.shard().id());
         if (held.isPresent()) {
             return held.get();
@@ -134,13 +140,34 @@ public final class OwnedShards {
         return node.folderId().equals(engine.folderId().toString());
     }
 
-    private boolean hasHeld(DataNodeInfo node, ShardId shard) {
-        if (!isOwnFolder(node)) {
-            throw new RefusedException(
+    /**
+     * Why this process is no member any more, as one finds that was frozen or cut off while the
+     * operator gave it up: what it stored would be lost, and what it read stale. Takes no lock.
+     */
+    public Optional<String> superseded() {
+        return superseded;
+    }
+
+    private Optional<String> whySuperseded(ClusterImage image) {
+        if (image.removedNode(self).isPresent()) {
+            return Optional.of(
                     "node "
                             + self
-                            + " is registered with another data folder: a second node runs under"
-                            + " its name. Stop one of the two.");
+                            + " was removed from the cluster: no other node takes its calls. Stop it;"
+                            + " with an empty data-dir it may join again.");
+        }
+        return image.dataNode(self).filter(node -> !isOwnFolder(node)).map(node -> otherFolder());
+    }
+
+    private String otherFolder() {
+        return "node "
+                + self
+                + " is registered with another data folder: a second node runs under its name. Stop this one, or stop the other and restart this one.";
+    }
+
+    private boolean hasHeld(DataNodeInfo node, ShardId shard) {
+        if (!isOwnFolder(node)) {
+            throw new RefusedException(otherFolder());
         }
         return node.hasHeld(shard);
     }
@@ -240,18 +267,10 @@ public final class OwnedShards {
         if (before.version() == 0) {
             toFill.clear(); // all are looked at again
         }
-        if (image.removedNode(self).isPresent()) {
+        superseded = whySuperseded(image);
+        if (superseded.isPresent() || image.dataNode(self).isEmpty()) {
             LOG.error(
-                    "Node {} was removed from the cluster: no other node takes its calls. Stop it;"
-                            + " with an empty data-dir it may join again.",
-                    self);
-            return;
-        }
-        if (image.dataNode(self).filter(this::isOwnFolder).isEmpty()) {
-            LOG.error(
-                    "Node {} is registered with another data folder now: a second node runs under"
-                            + " its name. Stop one of the two.",
-                    self);
+                    "{}", superseded.orElse("Node " + self + " is not in the cluster's metadata."));
             return;
         }
         taken = image;

@@ -361,6 +361,7 @@ public final class DataNode implements Closeable {
     private Optional<String> trouble(OwnDisk disk, ThreadScheduler scheduler) {
         return Optional.of(disk.trouble())
                 .filter(trouble -> !trouble.isEmpty())
+                .or(parts::superseded)
                 .or(parts.engine()::writeRefusal)
                 .or(scheduler::trouble);
     }

@@ -24,6 +24,7 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.HeartbeatRequest;
 import io.annealdb.query.SpillFolder;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.scrub.Scrubber;
@@ -31,6 +32,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,6 +59,7 @@ public final class DataNodeParts implements Closeable {
     private final Peers peers;
     private final PeerHealth health;
     private final PeerWatch watch;
+    private final OwnedShards shards;
     final WriteParts writes;
     private final RepairCalls repair;
     private final LocalReads reads;
@@ -91,7 +94,7 @@ public final class DataNodeParts implements Closeable {
         watch =
                 new PeerWatch(
                         self, images::image, peers, health, around.scheduler(), around.steady());
-        OwnedShards shards = new OwnedShards(around.engine(), self);
+        shards = new OwnedShards(around.engine(), self);
         Adoption adoption = new Adoption(self, around.engine());
         writes =
                 new WriteParts(
@@ -193,7 +196,7 @@ public final class DataNodeParts implements Closeable {
                 new Heartbeats(
                         around.meta(),
                         around.scheduler(),
-                        () -> report.heartbeat(images.image(), around.clock().wallMillis()),
+                        () -> heartbeat(report),
                         answer -> {
                             images.afterHeartbeat(answer);
                             answer.ifPresent(
@@ -273,6 +276,13 @@ public final class DataNodeParts implements Closeable {
         return new DataNodeParts(around, images, member, network);
     }
 
+    /** Without a sender once another process has this node's place: it would speak for that one. */
+    private HeartbeatRequest heartbeat(NodeReport report) {
+        return shards.superseded().isPresent()
+                ? HeartbeatRequest.getDefaultInstance()
+                : report.heartbeat(images.image(), around.clock().wallMillis());
+    }
+
     /** Begins to follow the image, to deliver hints, to beat. */
     public void start() {
         around.identity().joined(new NodeMembership(joined, coordinator, images, watch));
@@ -348,6 +358,11 @@ public final class DataNodeParts implements Closeable {
                 health,
                 around.disk()::hangs,
                 (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
+    }
+
+    /** As {@link OwnedShards#superseded}. */
+    public Optional<String> superseded() {
+        return shards.superseded();
     }
 
     public PeerHealth health() {

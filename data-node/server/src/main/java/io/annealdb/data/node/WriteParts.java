@@ -133,8 +133,8 @@ final class WriteParts implements Closeable {
                         health,
                         around.clock()::confirmed,
                         means,
-                        around.engine()::writeRefusal);
-        deletes = new ClusterDeleteWriter(images, means);
+                        () -> shards.superseded().or(around.engine()::writeRefusal));
+        deletes = new ClusterDeleteWriter(images, means, around.steady(), shards::superseded);
     }
 
     @Override

@@ -11,20 +11,41 @@ import io.annealdb.image.ShardInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TimeRange;
+import io.annealdb.points.time.FrozenTime;
+import io.annealdb.points.time.Scheduler;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Deletes as a coordinator: one stamped record to every owner of every shard that may hold what it
  * hides, and to every node for the shards to come (rules.md D1, D2).
  */
 public final class ClusterDeleteWriter implements DeleteWriter {
+    /** After a longer freeze of this node the client has given up, and may have written again. */
+    private static final Duration FROZEN_MAX = Duration.ofSeconds(30);
+
     private final ImageCache images;
     private final WriteMeans means;
+    private final InstantSource steady;
+    private final Supplier<Optional<String>> refusal;
 
-    public ClusterDeleteWriter(ImageCache images, WriteMeans means) {
+    /**
+     * @param steady the time that passes, whoever sets a clock
+     * @param refusal why this node coordinates nothing
+     */
+    public ClusterDeleteWriter(
+            ImageCache images,
+            WriteMeans means,
+            InstantSource steady,
+            Supplier<Optional<String>> refusal) {
+        this.steady = steady;
+        this.refusal = refusal;
         this.images = images;
         this.means = means;
     }
@@ -46,8 +67,26 @@ public final class ClusterDeleteWriter implements DeleteWriter {
             SeriesPredicate series,
             long minTime,
             long maxTime) {
+        FrozenTime frozen = new FrozenTime(steady);
+        Scheduler.Task ticking = means.scheduler().every(FrozenTime.TICK, frozen::millis);
+        BooleanSupplier late = () -> frozen.millis() > FROZEN_MAX.toMillis();
+        return send(databaseName, policyName, series, minTime, maxTime, late)
+                .whenComplete((outcome, failure) -> ticking.cancel());
+    }
+
+    private CompletableFuture<DeleteOutcome> send(
+            String databaseName,
+            String policyName,
+            SeriesPredicate series,
+            long minTime,
+            long maxTime,
+            BooleanSupplier late) {
         try {
             ClusterImage image = images.linearizable();
+            Optional<String> refused = refusal.get();
+            if (refused.isPresent()) {
+                return done(new DeleteOutcome.Failed(refused.get()));
+            }
             Optional<DatabaseInfo> database = image.database(databaseName);
             if (database.isEmpty()) {
                 return done(new DeleteOutcome.DatabaseNotFound(databaseName));
@@ -69,7 +108,7 @@ public final class ClusterDeleteWriter implements DeleteWriter {
                             minTime,
                             maxTime,
                             image.next().shard())
-                    .start();
+                    .start(late);
         } catch (MetaUnavailableException e) {
             return done(new DeleteOutcome.Failed(e.getMessage()));
         } catch (RuntimeException e) {

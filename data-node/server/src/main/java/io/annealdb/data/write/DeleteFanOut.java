@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -96,11 +97,16 @@ final class DeleteFanOut {
         }
     }
 
-    /** The future never fails; whatever is thrown, the stamps are over in the end. */
-    CompletableFuture<DeleteOutcome> start() {
+    /**
+     * The future never fails; whatever is thrown, the stamps are over in the end.
+     *
+     * @param late whether the client has long given up, and may have written again what a new stamp
+     *     would hide
+     */
+    CompletableFuture<DeleteOutcome> start(BooleanSupplier late) {
         CompletableFuture<DeleteOutcome> outcome;
         try {
-            outcome = attempt(targets);
+            outcome = attempt(targets, late);
         } catch (RuntimeException | Error e) {
             outcome = CompletableFuture.failedFuture(e);
         }
@@ -116,10 +122,20 @@ final class DeleteFanOut {
                                         + "; it may still happen. Repeat it."));
     }
 
-    private CompletableFuture<DeleteOutcome> attempt(List<DeleteTarget> some) {
+    private CompletableFuture<DeleteOutcome> attempt(
+            List<DeleteTarget> some, BooleanSupplier late) {
         attempts++;
         Delete delete = new Delete(stamps.begin(), series, minTime, maxTime);
-        return send(some, delete, true).thenCompose(answers -> decide(delete, answers));
+        if (late.getAsBoolean()) { // after the stamp: a freeze may come at any line
+            return giveUp("this node has stood still meanwhile");
+        }
+        return send(some, delete, true).thenCompose(answers -> decide(delete, answers, late));
+    }
+
+    private CompletableFuture<DeleteOutcome> giveUp(String why) {
+        conclude(); // for its hints
+        return CompletableFuture.completedFuture(
+                new DeleteOutcome.Failed("delete failed: " + why + ". Send it again."));
     }
 
     /** To this node last: the others work while it waits for its own disk. */
@@ -172,7 +188,8 @@ final class DeleteFanOut {
                 target.ownerEpoch());
     }
 
-    private CompletableFuture<DeleteOutcome> decide(Delete delete, List<Answer> answers) {
+    private CompletableFuture<DeleteOutcome> decide(
+            Delete delete, List<Answer> answers, BooleanSupplier late) {
         answers.forEach(this::noteClock);
         Predicate<Answer> isSuperseded = superseded(answers);
         List<Answer> superseded = Each.filter(answers, isSuperseded);
@@ -185,14 +202,9 @@ final class DeleteFanOut {
                     delete,
                     Each.map(Each.filter(superseded, answer -> !answer.stored()), Answer::target));
         }
-        if (attempts < ATTEMPTS_MAX) {
-            return attempt(Each.map(superseded, Answer::target));
-        }
-        conclude(); // for its hints
-        return CompletableFuture.completedFuture(
-                new DeleteOutcome.Failed(
-                        "delete failed: owners stored newer points each time it was sent."
-                                + " Send it again."));
+        return attempts < ATTEMPTS_MAX
+                ? attempt(Each.map(superseded, Answer::target), late)
+                : giveUp("owners stored newer points each time it was sent");
     }
 
     private void noteClock(Answer answer) {

@@ -1,6 +1,7 @@
 package io.annealdb.data.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.testing.StepScheduler;
@@ -26,6 +27,7 @@ import io.annealdb.storage.engine.LocalEngine;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** What a node's folder holds, against what the image says that it owns. */
@@ -268,5 +270,17 @@ class OwnedShardsTest {
         shards.follow(dropped);
 
         assertThat(engine.dropped()).containsExactly(SHARD);
+    }
+
+    @Test
+    void aProcessThatAnotherFolderHasReplacedOpensNoShard() throws IOException {
+        ClusterImage own = image(0, 1, 2);
+        shards.follow(own);
+        ClusterImage replaced = OneShardImage.of(new UUID(7, 7), 0, 1, 2);
+        shards.follow(replaced);
+        assertThatThrownBy(() -> shards.open(replaced, replaced.shard(SHARD).orElseThrow()))
+                .hasMessageContaining("another data folder");
+        shards.follow(own);
+        assertThat(shards.open(own, own.shard(SHARD).orElseThrow())).isSameAs(shard());
     }
 }

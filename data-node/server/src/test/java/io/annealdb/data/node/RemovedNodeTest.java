@@ -137,4 +137,30 @@ class RemovedNodeTest {
         @Override
         public void heardOfImage(long version) {}
     }
+
+    @Test
+    void aNodeThatIsRemovedWhileItIsFrozenAcknowledgesNothingWhenItGoesOn() throws Exception {
+        cluster.meta.execute(
+                MetaCommand.newBuilder()
+                        .setNow(cluster.time.millis())
+                        .setRemoveDataNode(
+                                RemoveDataNode.newBuilder()
+                                        .setNodeId(2)
+                                        .setAcceptLoss(true)
+                                        .addLiving(1))
+                        .build());
+        pass(2);
+        assertThat(cluster.node(2).superseded())
+                .hasValueSatisfying(why -> assertThat(why).contains("was removed"));
+        assertThat(
+                        cluster.node(2)
+                                .points()
+                                .write(
+                                        "db",
+                                        null,
+                                        RealCluster.rows("m v=4 " + T0),
+                                        Consistency.ANY))
+                .isEqualTo(
+                        new WriteOutcome.Unavailable(cluster.node(2).superseded().orElseThrow()));
+    }
 }

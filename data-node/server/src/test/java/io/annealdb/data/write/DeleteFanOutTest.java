@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class DeleteFanOutTest {
     private final WriteScene scene = new WriteScene();
+    private boolean late;
 
     private CompletableFuture<DeleteOutcome> delete() {
         List<DeleteTarget> targets =
@@ -31,7 +32,7 @@ class DeleteFanOutTest {
                                                 true))
                         .toList();
         return new DeleteFanOut(scene.means(), 1, targets, new SeriesPredicate.Every(), 0, 1000, 8)
-                .start();
+                .start(() -> late);
     }
 
     private void underWay() {
@@ -95,7 +96,7 @@ class DeleteFanOutTest {
         }
         return new DeleteFanOut(
                         scene.means(), 1, targets, new SeriesPredicate.Every(), 0, 1000, shards + 1)
-                .start();
+                .start(() -> late);
     }
 
     /** Shards that a node was sent a fresh delete for, 0 for those to come; a retry is negative. */
@@ -178,5 +179,28 @@ class DeleteFanOutTest {
                 .isEqualTo(
                         new DeleteOutcome.Failed(
                                 "delete failed: shard 7 has moved meanwhile. Repeat it."));
+    }
+
+    @Test
+    void aDeleteWhoseNodeWasFrozenGetsNoNewStamp() {
+        scene.peers.storing(1, 3);
+        CompletableFuture<DeleteOutcome> outcome = delete();
+        late = true;
+        scene.peers.answering(2, call -> ReplicaReply.Stored.ALL);
+        scene.peers.callsTo(2).get(0).answer().complete(new ReplicaReply.Shadowed(500));
+        assertThat(outcome.join().toString()).contains("has stood still");
+        assertThat(scene.peers.callsTo(2))
+                .hasSize(2)
+                .allMatch(call -> call.delete().delete().stamp().hlc() < 500);
+        over();
+    }
+
+    @Test
+    void aDeleteThatIsLateBeforeItsFirstStampGoesNowhere() {
+        late = true;
+        assertThat(delete().join().toString()).contains("has stood still");
+        assertThat(scene.peers.callsTo(2)).isEmpty();
+        assertThat(scene.kept).isEmpty();
+        over();
     }
 }

@@ -35,7 +35,7 @@ public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> sho
             BoundSelect bound,
             OpenShards shards,
             QueryContext context) {
-        SeriesLimits limits = SeriesLimits.of(bound.select(), context);
+        SeriesLimits limits = SeriesLimits.of(bound, context);
         List<String> tags = SeriesGroups.sortedDimensions(bound);
         Optional<SeriesGroups> few =
                 SeriesGroups.ifFew(

@@ -3,6 +3,7 @@ package io.annealdb.query.rows;
 import com.google.common.math.LongMath;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 
 /**
@@ -15,10 +16,14 @@ import io.annealdb.query.plan.CompiledSelect;
 public record SeriesLimits(long start, long end, long seriesMax) {
     static final SeriesLimits NONE = new SeriesLimits(0, Long.MAX_VALUE, 0);
 
-    /** An offset without a limit leaves nothing, as in InfluxDB. */
-    public static SeriesLimits of(CompiledSelect select, QueryContext context) {
+    /**
+     * An offset without a limit leaves nothing, as in InfluxDB. A limit alone leaves out nothing
+     * where each measurement is one group.
+     */
+    public static SeriesLimits of(BoundSelect bound, QueryContext context) {
+        CompiledSelect select = bound.select();
         long start = select.seriesOffset();
-        boolean sliced = select.seriesLimit() > 0 || start > 0;
+        boolean sliced = start > 0 || select.seriesLimit() > 0 && !bound.dimensions().isEmpty();
         return new SeriesLimits(
                 start,
                 sliced ? LongMath.saturatedAdd(start, select.seriesLimit()) : Long.MAX_VALUE,

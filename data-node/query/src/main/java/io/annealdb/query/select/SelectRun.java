@@ -33,7 +33,7 @@ abstract class SelectRun implements QueryResult {
         this.context = context.part();
         this.ofGroup = this.context.part();
         this.release = release;
-        this.seriesLimits = SeriesLimits.of(bound.select(), context);
+        this.seriesLimits = SeriesLimits.of(bound, context);
         this.columns = bound.header();
         refuseTooManyBuckets();
     }

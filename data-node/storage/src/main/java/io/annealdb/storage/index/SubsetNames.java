@@ -80,7 +80,7 @@ final class SubsetNames {
                 && size * PAIRS_A_KEY >= set.tags().size()) {
             file.tagExamples().addTagKeys(measurement, some, tags);
         } else {
-            addTagKeys(name -> tags);
+            addTagKeys(Set.of(measurement), name -> tags);
         }
     }
 
@@ -93,6 +93,10 @@ final class SubsetNames {
     void addTagKeys(Function<String, Set<String>> tagsOf) {
         Set<String> measurements = new LinkedHashSet<>();
         forEachMeasurement(null, measurements::add);
+        addTagKeys(measurements, tagsOf);
+    }
+
+    private void addTagKeys(Set<String> measurements, Function<String, Set<String>> tagsOf) {
         if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
             set.forEach(
                     some,

@@ -85,7 +85,7 @@ public abstract class IndexedNames implements NameSource {
             SeriesPredicate predicate, MeasurementRange range) {
         RoaringBitmap visible = visible(predicate);
         Set<String> named = predicate.onlyMeasurements().orElse(Set.of());
-        if (named.size() == 1 && range.isAll() && !visible.isEmpty()) {
+        if (named.size() == 1 && range.after() == null && !visible.isEmpty()) {
             String only = named.iterator().next();
             return new TreeMap<>(Map.of(only, index.tagKeysOf(only, visible)));
         }

@@ -246,6 +246,11 @@ public final class LocalView extends IndexedNames implements ShardView {
             }
 
             @Override
+            protected boolean knowsVisibleCheaply() {
+                return false;
+            }
+
+            @Override
             public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
                     SeriesPredicate predicate, MeasurementRange range) {
                 return NameSource.fieldsOf(

@@ -83,12 +83,18 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
                         : RoaringBitmap.and(series, cache.cache().ids());
         for (IntIterator ids = asked.getIntIterator(); ids.hasNext(); ) {
             CachedSeries held = cache.held(ids.next());
-            if (held != null
-                    && CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0) {
+            if (held != null && hasRow(cache, held)) {
                 found.add(held.id());
             }
         }
         return found;
+    }
+
+    /** Mostly the range ends at the present, and the newest row decides. */
+    private boolean hasRow(Snapshot.Part cache, CachedSeries held) {
+        long newest = held.maxTime();
+        return minTime < newest && newest <= maxTime
+                || CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0;
     }
 
     /** Reads each of some series. */

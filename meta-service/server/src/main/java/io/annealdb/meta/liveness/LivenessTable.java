@@ -95,6 +95,11 @@ public final class LivenessTable {
         return heard == null ? startMillis : heard.atMillis();
     }
 
+    /** Whether its last heartbeat was of a life that meta has not counted yet. */
+    public boolean runsUnregistered(NodeId node) {
+        return lastRequest(node).getIncarnation() < 0;
+    }
+
     /** Whether work that needs a node would wait in vain: it is dead, or its disk unresponsive. */
     public boolean isAbsent(NodeId node) {
         return stateOf(node) == Liveness.DEAD || lastRequest(node).getDiskUnresponsive();
@@ -165,6 +170,7 @@ public final class LivenessTable {
                 .setRefusesWrites(lastRequest(node).getRefusesWrites())
                 .setHintBytes(
                         last.getHintsList().stream().mapToLong(HintQueueProto::getBytes).sum())
+                .addAllHinted(hintsAt(node).stream().map(LostHintsProto::getForNode).toList())
                 .setDebts(last.getDebtsCount())
                 .setClockTrouble(last.getClockTrouble())
                 .build();

@@ -107,7 +107,7 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
         this.name = name;
         this.log = log;
         this.liveness = liveness;
-        this.names = new NamesInUse(log::image, liveness, Sleeper.THREAD);
+        this.names = new NamesInUse(log::image, liveness, NamesInUse::listens, Sleeper.THREAD);
         this.history = history;
         this.time = time;
         this.streams = streams;

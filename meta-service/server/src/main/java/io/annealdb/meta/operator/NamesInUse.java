@@ -1,5 +1,6 @@
 package io.annealdb.meta.operator;
 
+import com.google.common.net.HostAndPort;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.meta.liveness.Liveness;
@@ -7,23 +8,34 @@ import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.RegisterDataNode;
 import io.annealdb.repair.compare.Sleeper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Keeps a data node from taking the name of one that runs, as where a configuration was copied: the
- * running one would lose its shards to it. One that has moved to another address is silent at the
- * old one.
+ * Keeps a data node from taking the name of one that runs, as where a configuration or a machine
+ * was copied: the running one would lose its shards to it. One that has moved to another address is
+ * silent at the old one.
  */
 final class NamesInUse {
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final int CONNECT_MILLIS_MAX = 500;
 
     private final Supplier<ClusterImage> image;
     private final LivenessTable liveness;
+    private final Predicate<String> listens;
     private final Sleeper sleeper;
 
-    NamesInUse(Supplier<ClusterImage> image, LivenessTable liveness, Sleeper sleeper) {
+    NamesInUse(
+            Supplier<ClusterImage> image,
+            LivenessTable liveness,
+            Predicate<String> listens,
+            Sleeper sleeper) {
+        this.listens = listens;
         this.image = image;
         this.liveness = liveness;
         this.sleeper = sleeper;
@@ -34,14 +46,20 @@ final class NamesInUse {
      * name, or until there should have been some.
      */
     Optional<String> refusal(RegisterDataNode asked) throws InterruptedException {
+        if (image.get()
+                .dataNode(asked.getName())
+                .filter(node -> isUnregisteredElsewhere(node, asked))
+                .isPresent()) {
+            sleeper.sleep(LivenessTable.SUSPECT_AFTER); // one at the known address registers first
+        }
         Optional<DataNodeInfo> known =
-                image.get().dataNode(asked.getName()).filter(node -> isElsewhere(node, asked));
+                image.get().dataNode(asked.getName()).filter(node -> mayRun(node, asked));
         if (known.isEmpty()) {
             return Optional.empty();
         }
         NodeId id = known.get().id();
         long before = liveness.lastHeard(id);
-        while (liveness.stateOf(id) == Liveness.ALIVE) {
+        while (runsRegistered(id)) {
             if (liveness.lastHeard(id) != before) {
                 return Optional.of(
                         asked.getName()
@@ -55,8 +73,32 @@ final class NamesInUse {
         return Optional.empty();
     }
 
-    private static boolean isElsewhere(DataNodeInfo known, RegisterDataNode asked) {
-        return !known.rpcAddress().equals(asked.getRpcAddress())
-                && !known.startId().equals(asked.getStartId());
+    private boolean isUnregisteredElsewhere(DataNodeInfo known, RegisterDataNode asked) {
+        return liveness.runsUnregistered(known.id())
+                && !known.rpcAddress().equals(asked.getRpcAddress());
+    }
+
+    /** A start binds its port after it has registered: who listens there may be its original. */
+    private boolean mayRun(DataNodeInfo known, RegisterDataNode asked) {
+        return !known.startId().equals(asked.getStartId())
+                && runsRegistered(known.id())
+                && (!known.rpcAddress().equals(asked.getRpcAddress())
+                        || listens.test(known.rpcAddress()));
+    }
+
+    /** A node that has started without meta sends heartbeats while it asks: they are its own. */
+    private boolean runsRegistered(NodeId node) {
+        return liveness.stateOf(node) == Liveness.ALIVE && !liveness.runsUnregistered(node);
+    }
+
+    /** Whether anybody takes connections at {@code host:port}. */
+    static boolean listens(String address) {
+        try (Socket socket = new Socket()) {
+            HostAndPort at = HostAndPort.fromString(address);
+            socket.connect(new InetSocketAddress(at.getHost(), at.getPort()), CONNECT_MILLIS_MAX);
+            return true;
+        } catch (IOException | IllegalArgumentException | IllegalStateException e) {
+            return false;
+        }
     }
 }

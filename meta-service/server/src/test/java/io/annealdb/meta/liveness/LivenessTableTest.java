@@ -154,4 +154,14 @@ class LivenessTableTest {
         }
         assertThat(table.living(image)).isEmpty();
     }
+
+    @Test
+    void aNodeCanLearnFromMetaWhoKeepsHintsForIt() {
+        table.heard(
+                beat(ONE, 1)
+                        .addHints(HintQueueProto.newBuilder().setForNode(2).setBytes(9))
+                        .addHints(HintQueueProto.newBuilder().setForNode(3))
+                        .build());
+        assertThat(table.nodes(image).get(0).getHintedList()).containsExactly(2);
+    }
 }

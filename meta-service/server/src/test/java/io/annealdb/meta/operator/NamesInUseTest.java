@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 class NamesInUseTest {
     private long millis = 1_000_000;
     private boolean runs = true;
+    private boolean listens;
+    private int incarnation = 1;
     private final LivenessTable table = new LivenessTable(() -> Instant.ofEpochMilli(millis));
     private final ClusterImage image =
             ClusterImage.EMPTY.apply(
@@ -27,6 +29,7 @@ class NamesInUseTest {
             new NamesInUse(
                     () -> image,
                     table,
+                    address -> listens,
                     time -> {
                         millis += time.toMillis();
                         if (runs) {
@@ -43,7 +46,7 @@ class NamesInUseTest {
     }
 
     private void beat() {
-        table.heard(HeartbeatRequest.newBuilder().setNodeId(1).setIncarnation(1).build());
+        table.heard(HeartbeatRequest.newBuilder().setNodeId(1).setIncarnation(incarnation).build());
     }
 
     @Test
@@ -68,5 +71,30 @@ class NamesInUseTest {
         assertThat(names.refusal(start("a:1", "second"))).isEmpty();
         assertThat(names.refusal(start("b:1", "first"))).isEmpty();
         assertThat(millis).isEqualTo(before);
+    }
+
+    @Test
+    void aCloneThatClaimsTheAddressOfItsOriginalIsRefused() throws InterruptedException {
+        beat();
+        listens = true;
+        assertThat(names.refusal(start("a:1", "second"))).isPresent();
+        runs = false; // a proxy listens
+        assertThat(names.refusal(start("a:1", "second"))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatHasMovedWhileMetaWasAwayIsNotRefusedForItsOwnHeartbeats()
+            throws InterruptedException {
+        incarnation = 2 | Integer.MIN_VALUE;
+        beat();
+        assertThat(names.refusal(start("b:1", "second"))).isEmpty();
+    }
+
+    @Test
+    void whereBothHaveStartedWithoutMetaTheOneAtTheKnownAddressWins() throws InterruptedException {
+        incarnation = 2 | Integer.MIN_VALUE;
+        beat();
+        incarnation = 2; // it registers while the other waits
+        assertThat(names.refusal(start("b:1", "second"))).isPresent();
     }
 }

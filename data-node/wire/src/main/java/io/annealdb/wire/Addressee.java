@@ -65,10 +65,38 @@ final class Addressee implements ClientInterceptor {
                         ? Optional.empty()
                         : refusal(new String(wanted, StandardCharsets.UTF_8), own.outgoing());
         if (refusal.isPresent()) {
-            Metadata trailers = new Metadata();
-            trailers.put(REFUSED, "true");
-            throw refusal.get().asRuntimeException(trailers);
+            throw marked(refusal.get());
         }
+    }
+
+    /**
+     * The side that is called, if it is a data node: that of another cluster may have the same
+     * number. A meta node has to hear such callers, since its own folder may have been lost.
+     *
+     * @throws StatusRuntimeException if the call is for a node of another cluster
+     */
+    static void refuseIfForAnotherCluster(Metadata headers, Envelope caller, Identity identity) {
+        byte[] wanted = headers.get(WANTED);
+        if (wanted == null || caller.getClusterId().isEmpty()) {
+            return;
+        }
+        Envelope own = identity.outgoing();
+        if (own.getNodeId() != 0
+                && !own.getClusterId().isEmpty()
+                && !own.getClusterId().equals(caller.getClusterId())) {
+            throw marked(
+                    Status.UNAVAILABLE.withDescription(
+                            "a node of cluster "
+                                    + own.getClusterId()
+                                    + " is at the address of "
+                                    + new String(wanted, StandardCharsets.UTF_8)));
+        }
+    }
+
+    private static StatusRuntimeException marked(Status refusal) {
+        Metadata trailers = new Metadata();
+        trailers.put(REFUSED, "true");
+        return refusal.asRuntimeException(trailers);
     }
 
     /** Empty if the sender of an envelope is the one that is wanted, or does not say who it is. */

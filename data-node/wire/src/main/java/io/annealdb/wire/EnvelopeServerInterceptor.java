@@ -29,7 +29,7 @@ final class EnvelopeServerInterceptor implements ServerInterceptor {
         try {
             caller = Envelopes.read(headers);
             role = callers.admit(call, caller);
-            identity.incoming(caller);
+            receive(caller, headers);
             Addressee.refuseIfForAnother(headers, identity);
         } catch (StatusRuntimeException refused) {
             Metadata trailers = refused.getTrailers();
@@ -51,6 +51,15 @@ final class EnvelopeServerInterceptor implements ServerInterceptor {
         ServerCall.Listener<Q> served =
                 Contexts.interceptCall(Envelopes.with(caller, role), answering, headers, next);
         return caller.getForClient() ? new ForClient<>(served, caller) : served;
+    }
+
+    private void receive(Envelope caller, Metadata headers) {
+        try {
+            identity.incoming(caller);
+        } catch (StatusRuntimeException refused) {
+            Addressee.refuseIfForAnotherCluster(headers, caller, identity);
+            throw refused;
+        }
     }
 
     /** Where services work, they work for the request of a client. */

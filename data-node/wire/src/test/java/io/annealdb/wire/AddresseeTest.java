@@ -95,6 +95,22 @@ class AddresseeTest {
         }
     }
 
+    /** A refusal would count as an answer, and the name would never be resolved again. */
+    @Test
+    void aNodeOfAnotherClusterIsNotReachedAlsoIfItHasTheNumber() throws IOException {
+        try (WireServer server =
+                WireServer.start(
+                        ANY_PORT,
+                        TransportSecurity.plaintext(),
+                        new Node(2, "", "theirs"),
+                        Runnable::run,
+                        List.of(new Counting()))) {
+            assertThatThrownBy(() -> call(ofNode, 2, server.port()))
+                    .hasMessage(
+                            "UNAVAILABLE: a node of cluster theirs is at the address of data node 2");
+        }
+    }
+
     @Test
     void aMetaNodeIsKnownByItsName() throws IOException {
         try (WireServer server =
@@ -140,7 +156,11 @@ class AddresseeTest {
         }
     }
 
-    private record Node(int id, String metaName) implements Identity {
+    private record Node(int id, String metaName, String cluster) implements Identity {
+        Node(int id, String metaName) {
+            this(id, metaName, "ours");
+        }
+
         Node(int id) {
             this(id, "");
         }
@@ -150,13 +170,14 @@ class AddresseeTest {
             return Envelope.newBuilder()
                     .setProtocolVersion(PROTOCOL_VERSION)
                     .setNodeId(id)
+                    .setClusterId(cluster)
                     .setMetaNode(metaName)
                     .build();
         }
 
         @Override
         public void incoming(Envelope envelope) {
-            Identity.refuseForeign(envelope, "");
+            Identity.refuseForeign(envelope, cluster);
         }
     }
 }

@@ -3,16 +3,20 @@ package io.annealdb.meta.client;
 import io.annealdb.wire.HostName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where meta nodes are called: at the configured addresses, and at those that the cluster image
  * names, since others may have been added. Any thread may use it.
  */
 final class MetaAddresses {
+    record Named(String name, String address) {}
+
     private final List<String> configured;
     private final boolean local;
     private volatile List<String> all;
     private volatile String preferred;
+    private volatile List<Named> newest = List.of();
     private long newestVersion; // under this object's lock
 
     /**
@@ -32,10 +36,14 @@ final class MetaAddresses {
      * Takes the addresses of an image. A loopback address in it is of another machine, unless this
      * one calls meta there itself. An older image than the newest takes no address away.
      */
-    synchronized void learn(long version, List<String> named) {
+    synchronized void learn(long version, List<Named> nodes) {
         List<String> known = new ArrayList<>(version < newestVersion ? all : configured);
-        newestVersion = Math.max(newestVersion, version);
-        for (String address : named) {
+        if (version >= newestVersion) {
+            newestVersion = version;
+            newest = List.copyOf(nodes);
+        }
+        for (Named node : nodes) {
+            String address = node.address();
             if (!known.contains(address) && (local || !HostName.isLoopback(address))) {
                 known.add(address);
             }
@@ -43,6 +51,12 @@ final class MetaAddresses {
         if (!known.equals(all)) {
             all = List.copyOf(known);
         }
+    }
+
+    /** The meta node that the newest image has at an address, if it has exactly one. */
+    Optional<String> nameAt(String address) {
+        List<Named> there = newest.stream().filter(node -> node.address().equals(address)).toList();
+        return there.size() == 1 ? Optional.of(there.get(0).name()) : Optional.empty();
     }
 
     List<String> all() {

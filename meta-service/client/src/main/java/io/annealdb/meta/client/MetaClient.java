@@ -14,7 +14,6 @@ import io.annealdb.proto.ImageReply;
 import io.annealdb.proto.ImageRequest;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MetaGrpc;
-import io.annealdb.proto.MetaNodeProto;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.proto.PeerReply;
 import io.annealdb.proto.RepairRequest;
@@ -22,6 +21,7 @@ import io.annealdb.proto.StatusReply;
 import io.annealdb.proto.StatusRequest;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.wire.Channels;
+import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -150,7 +150,9 @@ public final class MetaClient implements MetaService {
     public void learn(ClusterImage image) {
         addresses.learn(
                 image.version(),
-                image.metaNodes().stream().map(MetaNodeInfo::operatorAddress).toList());
+                image.metaNodes().stream()
+                        .map(node -> new MetaAddresses.Named(node.name(), node.operatorAddress()))
+                        .toList());
     }
 
     private HeldImage received(HeldImage before, ImageReply reply) {
@@ -170,7 +172,7 @@ public final class MetaClient implements MetaService {
         List<Future<HeartbeatReply>> calls = new ArrayList<>();
         for (String address : called) {
             calls.add(
-                    MetaGrpc.newFutureStub(channels.to(address))
+                    MetaGrpc.newFutureStub(toThatNode(address))
                             .withDeadlineAfter(HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)
                             .heartbeat(request));
         }
@@ -189,6 +191,14 @@ public final class MetaClient implements MetaService {
         return merge.result().orElseThrow(() -> nobody("hear the heartbeat", troubles, false));
     }
 
+    /** Each meta node has to get heartbeats, whichever of them has taken over an IP address. */
+    private Channel toThatNode(String address) {
+        return addresses
+                .nameAt(address)
+                .map(name -> channels.toMeta(name, address))
+                .orElseGet(() -> channels.to(address));
+    }
+
     @Override
     public StatusReply status() throws MetaUnavailableException {
         StatusReply status =
@@ -199,7 +209,10 @@ public final class MetaClient implements MetaService {
         addresses.learn(
                 status.getImage().getVersion(),
                 status.getImage().getMetaNodesList().stream()
-                        .map(MetaNodeProto::getOperatorAddress)
+                        .map(
+                                node ->
+                                        new MetaAddresses.Named(
+                                                node.getName(), node.getOperatorAddress()))
                         .toList());
         return status.getLeader().isEmpty() ? statusWithLeader().orElse(status) : status;
     }

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +79,7 @@ public final class ContinuousQueries implements Closeable {
     private final ClusterView cluster;
     private final MetaService meta;
     private final PeerHealth health;
+    private final BooleanSupplier superseded;
     private final Statements statements;
     private final Scheduler scheduler;
     private final InstantSource clock;
@@ -119,6 +121,7 @@ public final class ContinuousQueries implements Closeable {
     }
 
     /**
+     * @param superseded whether another process has this node's place, and so its runs
      * @param clock what time it is: a run is claimed up to then
      * @param paced the time of the hybrid clock, which follows no clock that is set
      * @param steady the time that passes, whoever sets a clock
@@ -129,6 +132,7 @@ public final class ContinuousQueries implements Closeable {
             ClusterView cluster,
             MetaService meta,
             PeerHealth health,
+            BooleanSupplier superseded,
             Statements statements,
             Scheduler scheduler,
             InstantSource clock,
@@ -140,6 +144,7 @@ public final class ContinuousQueries implements Closeable {
         this.cluster = cluster;
         this.meta = meta;
         this.health = health;
+        this.superseded = superseded;
         this.statements = statements;
         this.scheduler = scheduler;
         this.clock = clock;
@@ -157,6 +162,9 @@ public final class ContinuousQueries implements Closeable {
     }
 
     private void look() {
+        if (superseded.getAsBoolean()) {
+            return;
+        }
         repeat();
         try {
             List<Due> taken;

@@ -11,6 +11,7 @@ import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.EnsureGroups;
 import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.MetaCommand;
+import io.annealdb.proto.NodeLivenessProto;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
@@ -65,6 +66,7 @@ public final class ImageCache implements ClusterView, Closeable {
     private volatile ClusterImage image;
     private volatile boolean metaAway;
     private volatile Set<NodeId> livingByMeta = Set.of();
+    private volatile List<NodeLivenessProto> asMetaSeesThem = List.of(); // the living
     private volatile String metaTrouble = "";
     private Optional<ImageFollower> follower = Optional.empty();
     private boolean persisting; // guarded by persistLock
@@ -268,12 +270,25 @@ public final class ImageCache implements ClusterView, Closeable {
     /** Takes meta's answer to a heartbeat; empty if there was none. */
     public void afterHeartbeat(Optional<HeartbeatReply> reply) {
         metaAway = reply.map(HeartbeatReply::getLeaderless).orElse(true);
-        livingByMeta =
+        List<NodeLivenessProto> living =
                 reply.stream()
                         .flatMap(answer -> answer.getNodesList().stream())
                         .filter(node -> node.getState().equals("alive"))
+                        .toList();
+        livingByMeta =
+                living.stream()
                         .map(node -> new NodeId(node.getNodeId()))
                         .collect(Collectors.toUnmodifiableSet());
+        asMetaSeesThem = living;
+    }
+
+    /** Whether meta says that a node lives, and keeps hints for another. */
+    public boolean keepsHints(NodeId holder, NodeId forNode) {
+        return asMetaSeesThem.stream()
+                .anyMatch(
+                        node ->
+                                node.getNodeId() == holder.value()
+                                        && node.getHintedList().contains(forNode.value()));
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class OwnedShards {
     private final Engine engine;
     private final NodeId self;
     private final UnownedShards unowned;
+    private final Supersession supersession;
 
     /** The image that all here is in step with; empty if that is not known. Guarded by this. */
     private ClusterImage followed = ClusterImage.EMPTY;
@@ -75,9 +76,11 @@ public final class OwnedShards {
     /** The last image that has placed shards here, also if some could not be opened. */
     private ClusterImage taken = ClusterImage.EMPTY;
 
-    private volatile Optional<String> superseded = Optional.empty();
-
-    public OwnedShards(Engine engine, NodeId self) {
+    /**
+     * @param rpcAddress that this process advertises
+     */
+    public OwnedShards(Engine engine, NodeId self, String rpcAddress) {
+        this.supersession = new Supersession(self, engine.folderId().toString(), rpcAddress);
         this.engine = engine;
         this.self = self;
         this.unowned = new UnownedShards(engine, self);
@@ -85,7 +88,7 @@ public final class OwnedShards {
 
     /** This node's copy of a shard that the image places here. */
     public Shard open(ClusterImage image, ShardPlace place) throws IOException {
-        Optional<String> refusal = superseded;
+        Optional<String> refusal = superseded();
         if (refusal.isPresent()) {
             throw new RefusedException(refusal.get());
         }
@@ -140,34 +143,14 @@ public final class OwnedShards {
         return node.folderId().equals(engine.folderId().toString());
     }
 
-    /**
-     * Why this process is no member any more, as one finds that was frozen or cut off while the
-     * operator gave it up: what it stored would be lost, and what it read stale. Takes no lock.
-     */
+    /** Why this process is no member any more; empty while it is one. Takes no lock. */
     public Optional<String> superseded() {
-        return superseded;
-    }
-
-    private Optional<String> whySuperseded(ClusterImage image) {
-        if (image.removedNode(self).isPresent()) {
-            return Optional.of(
-                    "node "
-                            + self
-                            + " was removed from the cluster: no other node takes its calls. Stop it;"
-                            + " with an empty data-dir it may join again.");
-        }
-        return image.dataNode(self).filter(node -> !isOwnFolder(node)).map(node -> otherFolder());
-    }
-
-    private String otherFolder() {
-        return "node "
-                + self
-                + " is registered with another data folder: a second node runs under its name. Stop this one, or stop the other and restart this one.";
+        return supersession.why();
     }
 
     private boolean hasHeld(DataNodeInfo node, ShardId shard) {
         if (!isOwnFolder(node)) {
-            throw new RefusedException(otherFolder());
+            throw new RefusedException(supersession.withAnotherFolder());
         }
         return node.hasHeld(shard);
     }
@@ -267,7 +250,8 @@ public final class OwnedShards {
         if (before.version() == 0) {
             toFill.clear(); // all are looked at again
         }
-        superseded = whySuperseded(image);
+        supersession.follow(image);
+        Optional<String> superseded = superseded();
         if (superseded.isPresent() || image.dataNode(self).isEmpty()) {
             LOG.error(
                     "{}", superseded.orElse("Node " + self + " is not in the cluster's metadata."));

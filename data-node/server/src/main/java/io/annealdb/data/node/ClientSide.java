@@ -118,6 +118,7 @@ final class ClientSide {
                                 parts.images(),
                                 meta,
                                 parts.health(),
+                                () -> parts.superseded().isPresent(),
                                 statements,
                                 scheduler,
                                 clock::confirmed,

@@ -93,8 +93,14 @@ public final class DataNodeParts implements Closeable {
         health = new PeerHealth(around.metrics());
         watch =
                 new PeerWatch(
-                        self, images::image, peers, health, around.scheduler(), around.steady());
-        shards = new OwnedShards(around.engine(), self);
+                        self,
+                        images::image,
+                        peer -> images.keepsHints(peer, self),
+                        peers,
+                        health,
+                        around.scheduler(),
+                        around.steady());
+        shards = new OwnedShards(around.engine(), self, around.rpcAddress());
         Adoption adoption = new Adoption(self, around.engine());
         writes =
                 new WriteParts(

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +49,9 @@ public final class PeerWatch implements Closeable {
         CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
 
         long atMillis;
+
+        /** Since when it has not answered; never, if it has the last time. */
+        long silentSince = NEVER;
     }
 
     /**
@@ -64,6 +68,7 @@ public final class PeerWatch implements Closeable {
 
     private final NodeId self;
     private final Supplier<ClusterImage> image;
+    private final Predicate<NodeId> keepsHints;
     private final Peers peers;
     private final PeerHealth health;
     private final Scheduler scheduler;
@@ -82,15 +87,20 @@ public final class PeerWatch implements Closeable {
     private final AtomicBoolean confirming = new AtomicBoolean();
     private Optional<Scheduler.Task> ticking = Optional.empty();
 
+    /**
+     * @param keepsHints whether meta says that a peer lives, and keeps hints for this node
+     */
     public PeerWatch(
             NodeId self,
             Supplier<ClusterImage> image,
+            Predicate<NodeId> keepsHints,
             Peers peers,
             PeerHealth health,
             Scheduler scheduler,
             InstantSource clock) {
         this.self = self;
         this.image = image;
+        this.keepsHints = keepsHints;
         this.peers = peers;
         this.health = health;
         this.scheduler = scheduler;
@@ -205,9 +215,11 @@ public final class PeerWatch implements Closeable {
         scheduler.execute(
                 () -> {
                     boolean nothing = false;
+                    boolean answered = false;
                     try {
                         HintsWaiting waiting = peers.peer(node).hintsForMe();
                         nothing = waiting.none();
+                        answered = true;
                         debts.compute(
                                 node,
                                 (peer, before) ->
@@ -221,6 +233,9 @@ public final class PeerWatch implements Closeable {
                         synchronized (asked) {
                             Asked state = asked.get(node);
                             state.tried = true;
+                            if (answered || state.silentSince == NEVER) {
+                                state.silentSince = answered ? NEVER : began;
+                            }
                             state.confirmedMillis = nothing ? began : NEVER;
                         }
                         ended.complete(null);
@@ -247,12 +262,20 @@ public final class PeerWatch implements Closeable {
             boolean confirmed =
                     state != null
                             && state.tried
-                            && (state.confirmedMillis > after || !health.live(node.id()));
+                            && (state.confirmedMillis > after || isGone(node.id(), state));
             if (!confirmed && !node.id().equals(self)) {
                 unconfirmed.add(node.id());
             }
         }
         return unconfirmed;
+    }
+
+    /** Not one that this node alone is cut off from, while it keeps hints for it. */
+    private boolean isGone(NodeId node, Asked state) {
+        boolean longSilent =
+                state.silentSince != NEVER
+                        && clock.millis() - state.silentSince > CONFIRMED_MAX.toMillis();
+        return !health.live(node) && !(longSilent && keepsHints.test(node));
     }
 
     @Override

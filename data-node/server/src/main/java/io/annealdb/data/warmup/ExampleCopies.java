@@ -45,7 +45,7 @@ final class ExampleCopies implements Closeable {
                         clock,
                         scheduler,
                         new MetricRegistry());
-        OwnedShards shards = new OwnedShards(engine, node);
+        OwnedShards shards = new OwnedShards(engine, node, ""); // it follows no image
         reads =
                 new LocalReads(
                         node,

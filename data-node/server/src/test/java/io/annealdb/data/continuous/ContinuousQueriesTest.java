@@ -85,6 +85,7 @@ class ContinuousQueriesTest {
                             this,
                             cut,
                             health,
+                            () -> false,
                             this,
                             time,
                             () -> time.instant().plus(late).plus(jumped),

@@ -43,7 +43,7 @@ class LocalReadsTest {
     void loseAFileAtRest() throws IOException {
         LocalEngine engine =
                 LocalEngine.open(EngineOptions.small(), disk, time, time, new MetricRegistry());
-        OwnedShards shards = new OwnedShards(engine, SELF);
+        OwnedShards shards = new OwnedShards(engine, SELF, "here:1");
         ClusterImage image = OneShardImage.of(engine.folderId(), 0, 1);
         shards.follow(image);
         HeldShard shard = (HeldShard) engine.shard(SHARD).orElseThrow();

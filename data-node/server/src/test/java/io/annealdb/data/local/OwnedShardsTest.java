@@ -38,7 +38,7 @@ class OwnedShardsTest {
     private final StepScheduler time = new StepScheduler(Instant.EPOCH);
     private SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
     private LocalEngine engine = open();
-    private OwnedShards shards = new OwnedShards(engine, SELF);
+    private OwnedShards shards = new OwnedShards(engine, SELF, "here:1");
 
     private LocalEngine open() {
         try {
@@ -51,7 +51,7 @@ class OwnedShardsTest {
     private void restart() throws IOException {
         engine.close();
         engine = open();
-        shards = new OwnedShards(engine, SELF);
+        shards = new OwnedShards(engine, SELF, "here:1");
     }
 
     private ClusterImage image(long heldBelow, int... owners) {
@@ -216,13 +216,13 @@ class OwnedShardsTest {
         for (String lost : new String[] {"shards.log", "node.id"}) {
             disk = new SimulatedDirectory(new Random(2));
             engine = open();
-            shards = new OwnedShards(engine, SELF);
+            shards = new OwnedShards(engine, SELF, "here:1");
             shards.follow(image(0, 1));
             String before = engine.folderId().toString();
             engine.close();
             disk.remove(lost);
             engine = open();
-            shards = new OwnedShards(engine, SELF);
+            shards = new OwnedShards(engine, SELF, "here:1");
             assertThat(engine.folderId().toString()).isNotEqualTo(before);
             shards.follow(image(6, 1)); // as meta answers to a registration with another folder
             assertThat(shard().health()).as(lost).isEqualTo(ShardHealth.MISSING);
@@ -282,5 +282,21 @@ class OwnedShardsTest {
                 .hasMessageContaining("another data folder");
         shards.follow(own);
         assertThat(shards.open(own, own.shard(SHARD).orElseThrow())).isSameAs(shard());
+    }
+
+    @Test
+    void aProcessIsSupersededByACopyOfItsFolderAtAnotherAddress() {
+        shards.follow(at("before:1"));
+        assertThat(shards.superseded()).as("it has moved, and is not registered yet").isEmpty();
+        shards.follow(at("here:1"));
+        assertThat(shards.superseded()).isEmpty();
+        shards.follow(at("copy:1"));
+        assertThat(shards.superseded().orElseThrow()).contains("is registered at copy:1");
+    }
+
+    private ClusterImage at(String address) {
+        ImageProto.Builder image = image(0, 1, 2).toProto().toBuilder();
+        image.getDataNodesBuilder(0).setRpcAddress(address);
+        return ClusterImage.fromProto(image.build());
     }
 }

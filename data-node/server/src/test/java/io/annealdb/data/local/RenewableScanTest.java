@@ -51,7 +51,7 @@ class RenewableScanTest {
         SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
         LocalEngine engine =
                 LocalEngine.open(EngineOptions.small(), disk, time, time, new MetricRegistry());
-        OwnedShards shards = new OwnedShards(engine, SELF);
+        OwnedShards shards = new OwnedShards(engine, SELF, "here:1");
         ClusterImage image = OneShardImage.of(engine.folderId(), 0, 1);
         shards.follow(image);
         shard = (HeldShard) engine.shard(SHARD).orElseThrow();

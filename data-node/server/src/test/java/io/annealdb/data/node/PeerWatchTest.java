@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.data.peer.Peer;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.PeerWatch;
+import io.annealdb.data.peer.Peers;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
@@ -35,6 +37,7 @@ class PeerWatchTest {
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
+                        node -> false,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,
@@ -60,6 +63,7 @@ class PeerWatchTest {
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
+                        node -> false,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,
@@ -71,6 +75,31 @@ class PeerWatchTest {
         assertThat(watch.behind()).containsExactly(new NodeId(2), new NodeId(3));
         cluster.time.pass(Duration.ofSeconds(1));
         assertThat(watch.behind()).isEmpty();
+        watch.close();
+    }
+
+    @Test
+    void aNodeThatIsCutOffFromPeersWhichKeepHintsIsBehind() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        ClusterImage image = cluster.node(1).images().image();
+        Peers unreachable =
+                node -> {
+                    throw new PeerException(node, PeerException.Kind.UNREACHABLE, "no route");
+                };
+        PeerWatch watch =
+                new PeerWatch(
+                        new NodeId(1),
+                        () -> image,
+                        new NodeId(3)::equals,
+                        unreachable,
+                        new PeerHealth(new MetricRegistry()),
+                        cluster.time,
+                        cluster.time::instant);
+        watch.start();
+        cluster.time.pass(Duration.ofSeconds(10));
+        assertThat(watch.behind()).as("meta takes seconds to see a node die").isEmpty();
+        cluster.time.pass(Duration.ofSeconds(10));
+        assertThat(watch.behind()).containsExactly(new NodeId(3));
         watch.close();
     }
 }

@@ -130,6 +130,7 @@ class LivenessTableTest {
                                 .setNodeId(1)
                                 .setState("alive")
                                 .setHintBytes(77)
+                                .addAllHinted(List.of(2, 3))
                                 .setDebts(1)
                                 .setClockTrouble("ahead")
                                 .build());
@@ -153,15 +154,5 @@ class LivenessTableTest {
             frozen.millis();
         }
         assertThat(table.living(image)).isEmpty();
-    }
-
-    @Test
-    void aNodeCanLearnFromMetaWhoKeepsHintsForIt() {
-        table.heard(
-                beat(ONE, 1)
-                        .addHints(HintQueueProto.newBuilder().setForNode(2).setBytes(9))
-                        .addHints(HintQueueProto.newBuilder().setForNode(3))
-                        .build());
-        assertThat(table.nodes(image).get(0).getHintedList()).containsExactly(2);
     }
 }

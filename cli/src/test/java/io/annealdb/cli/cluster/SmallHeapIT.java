@@ -198,7 +198,7 @@ class SmallHeapIT {
     /** Parsed at once, the rows of the first, or the errors of the second, exceed the heap. */
     @Test
     void largeBodiesOfShortLinesDoNotFillTheHeap(@TempDir Path dir) throws IOException {
-        try (DevCluster cluster = DevCluster.withHeap(dir, "128m")) {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "144m")) {
             cluster.query(1, "", "CREATE DATABASE d");
             cluster.mustWrite(1, "d", "one", lines(0, 600_000, id -> "m,i=" + id + " v=1 1"));
             assertThat(

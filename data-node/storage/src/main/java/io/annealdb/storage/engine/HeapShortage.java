@@ -5,6 +5,7 @@ import io.annealdb.points.time.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ final class HeapShortage {
     private final Cooldown shortage;
     private final Cooldown measured;
     private final AtomicBoolean measuring = new AtomicBoolean();
+    private final ReentrantLock confirming = new ReentrantLock();
     private volatile String refusal = "";
     private volatile boolean stopped;
 
@@ -88,8 +90,12 @@ final class HeapShortage {
             return;
         }
         try {
-            giveBack.run();
-            judge(liveShare.getAsDouble());
+            double live = afterGivingBack(liveShare);
+            if (live >= FULL_FROM && refusal.isEmpty()) {
+                confirm(liveShare);
+            } else {
+                judge(live);
+            }
         } finally {
             measured.begin();
             if (refusal.isEmpty()) {
@@ -98,6 +104,29 @@ final class HeapShortage {
                 Duration next = Comparators.min(retry.multipliedBy(2), LAST_RETRY);
                 scheduler.after(retry, () -> measure(liveShare, next));
             }
+        }
+    }
+
+    private double afterGivingBack(DoubleSupplier liveShare) {
+        giveBack.run();
+        return liveShare.getAsDouble();
+    }
+
+    /** Writers may have filled the caches again before the collection: measures without them. */
+    private void confirm(DoubleSupplier liveShare) {
+        confirming.lock();
+        try {
+            judge(afterGivingBack(liveShare));
+        } finally {
+            confirming.unlock();
+        }
+    }
+
+    /** Blocks a writer while it is decided whether the heap is full. */
+    void awaitVerdict() {
+        if (confirming.isLocked()) {
+            confirming.lock();
+            confirming.unlock();
         }
     }
 

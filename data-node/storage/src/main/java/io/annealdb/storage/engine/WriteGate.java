@@ -68,6 +68,7 @@ final class WriteGate {
      */
     void admit(long bytes) throws WritesRefusedException {
         look(bytes);
+        heap.awaitVerdict();
         String why = standingRefusal();
         if (!why.isEmpty()) {
             throw new WritesRefusedException(why);

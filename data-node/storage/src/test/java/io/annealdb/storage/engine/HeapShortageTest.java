@@ -14,7 +14,11 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +88,39 @@ class HeapShortageTest {
         assertThat(gauge("storage.cache.bytes")).isLessThan(1_000);
         assertThat(engine.writeRefusal()).isEmpty();
         store(100);
+    }
+
+    @Test
+    void aWriterThatRefillsTheCacheDoesNotMakeTheHeapFull() throws Exception {
+        List<FutureTask<Void>> writes = new ArrayList<>();
+        DoubleSupplier whileWritten =
+                () -> {
+                    writes.add(storeUntilDoneOrBlocked());
+                    return gauge("storage.cache.bytes") > 1_000 ? 0.75 : 0.5;
+                };
+        engine.heapIsNearlyFull(whileWritten);
+        engine.heapIsNearlyFull(whileWritten);
+        scheduler.runAll();
+        for (FutureTask<Void> write : writes) {
+            write.get();
+        }
+        assertThat(engine.writeRefusal()).isEmpty();
+        assertThat(shard.rowCount()).isEqualTo(200);
+    }
+
+    private FutureTask<Void> storeUntilDoneOrBlocked() {
+        FutureTask<Void> write =
+                new FutureTask<>(
+                        () -> {
+                            store(100);
+                            return null;
+                        });
+        Thread writer = new Thread(write);
+        writer.start();
+        while (!write.isDone() && writer.getState() != Thread.State.WAITING) {
+            Thread.yield();
+        }
+        return write;
     }
 
     @Test

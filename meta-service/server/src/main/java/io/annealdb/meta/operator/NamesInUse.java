@@ -59,7 +59,7 @@ final class NamesInUse {
         }
         NodeId id = known.get().id();
         long before = liveness.lastHeard(id);
-        while (runsRegistered(id)) {
+        while (anotherRuns(known.get(), asked)) {
             if (liveness.lastHeard(id) != before) {
                 return Optional.of(
                         asked.getName()
@@ -74,21 +74,28 @@ final class NamesInUse {
     }
 
     private boolean isUnregisteredElsewhere(DataNodeInfo known, RegisterDataNode asked) {
-        return liveness.runsUnregistered(known.id())
-                && !known.rpcAddress().equals(asked.getRpcAddress());
+        return mayBeItsOwn(known, asked) && !known.rpcAddress().equals(asked.getRpcAddress());
     }
 
     /** A start binds its port after it has registered: who listens there may be its original. */
     private boolean mayRun(DataNodeInfo known, RegisterDataNode asked) {
         return !known.startId().equals(asked.getStartId())
-                && runsRegistered(known.id())
+                && anotherRuns(known, asked)
                 && (!known.rpcAddress().equals(asked.getRpcAddress())
                         || listens.test(known.rpcAddress()));
     }
 
-    /** A node that has started without meta sends heartbeats while it asks: they are its own. */
-    private boolean runsRegistered(NodeId node) {
-        return liveness.stateOf(node) == Liveness.ALIVE && !liveness.runsUnregistered(node);
+    private boolean anotherRuns(DataNodeInfo known, RegisterDataNode asked) {
+        return liveness.stateOf(known.id()) == Liveness.ALIVE && !mayBeItsOwn(known, asked);
+    }
+
+    /**
+     * Whether the heartbeats may be the caller's: a node that has started without meta sends them
+     * while it asks. Only one with the known folder can start so.
+     */
+    private boolean mayBeItsOwn(DataNodeInfo known, RegisterDataNode asked) {
+        return liveness.runsUnregistered(known.id())
+                && known.folderId().equals(asked.getFolderId());
     }
 
     /** Whether anybody takes connections at {@code host:port}. */

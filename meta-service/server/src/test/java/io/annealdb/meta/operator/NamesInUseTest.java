@@ -91,6 +91,14 @@ class NamesInUseTest {
     }
 
     @Test
+    void anotherFolderIsRefusedWhileTheOriginalHasYetToRegister() throws InterruptedException {
+        incarnation = 2 | Integer.MIN_VALUE;
+        beat();
+        assertThat(names.refusal(start("b:1", "second").toBuilder().setFolderId("new").build()))
+                .isPresent();
+    }
+
+    @Test
     void whereBothHaveStartedWithoutMetaTheOneAtTheKnownAddressWins() throws InterruptedException {
         incarnation = 2 | Integer.MIN_VALUE;
         beat();

@@ -249,15 +249,9 @@ public final class ContinuousQueries implements Closeable {
                 Iterables.filter(queries, query -> query.id() <= lastInTurn));
     }
 
-    /**
-     * Whether this node reaches fewer than half of the nodes that meta sees alive. Its copies then
-     * miss most writes, and the others run the queries.
-     */
+    /** If so, this node's copies miss most writes, and the others run the queries. */
     private boolean isInMinority() {
-        Set<NodeId> living = cluster.livingByMeta();
-        long reached =
-                living.stream().filter(node -> node.equals(self) || health.live(node)).count();
-        return 2 * reached < living.size();
+        return health.isInMinority(self, cluster.livingByMeta());
     }
 
     /**

@@ -96,6 +96,7 @@ public final class DataNodeParts implements Closeable {
                         self,
                         images::image,
                         peer -> images.keepsHints(peer, self),
+                        images::livingByMeta,
                         peers,
                         health,
                         around.scheduler(),

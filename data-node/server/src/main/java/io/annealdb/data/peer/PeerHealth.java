@@ -39,6 +39,12 @@ public final class PeerHealth {
         return !away.containsKey(node);
     }
 
+    /** Whether this node reaches fewer than half of the nodes that meta sees alive. */
+    public boolean isInMinority(NodeId self, Set<NodeId> living) {
+        long reached = living.stream().filter(node -> node.equals(self) || live(node)).count();
+        return 2 * reached < living.size();
+    }
+
     /** Why a peer counts as away; empty if it does not. */
     public String trouble(NodeId node) {
         return away.getOrDefault(node, "");

@@ -69,6 +69,7 @@ public final class PeerWatch implements Closeable {
     private final NodeId self;
     private final Supplier<ClusterImage> image;
     private final Predicate<NodeId> keepsHints;
+    private final Supplier<Set<NodeId>> livingByMeta;
     private final Peers peers;
     private final PeerHealth health;
     private final Scheduler scheduler;
@@ -94,6 +95,7 @@ public final class PeerWatch implements Closeable {
             NodeId self,
             Supplier<ClusterImage> image,
             Predicate<NodeId> keepsHints,
+            Supplier<Set<NodeId>> livingByMeta,
             Peers peers,
             PeerHealth health,
             Scheduler scheduler,
@@ -101,6 +103,7 @@ public final class PeerWatch implements Closeable {
         this.self = self;
         this.image = image;
         this.keepsHints = keepsHints;
+        this.livingByMeta = livingByMeta;
         this.peers = peers;
         this.health = health;
         this.scheduler = scheduler;
@@ -270,12 +273,19 @@ public final class PeerWatch implements Closeable {
         return unconfirmed;
     }
 
-    /** Not one that this node alone is cut off from, while it keeps hints for it. */
+    /**
+     * Not a peer with hints for this node while this node is the one that is cut off. For the
+     * majority an isolated peer is as a dead one: it must not make all their answers incomplete.
+     */
     private boolean isGone(NodeId node, Asked state) {
         boolean longSilent =
                 state.silentSince != NEVER
                         && clock.millis() - state.silentSince > CONFIRMED_MAX.toMillis();
-        return !health.live(node) && !(longSilent && keepsHints.test(node));
+        boolean cutOff =
+                longSilent
+                        && keepsHints.test(node)
+                        && health.isInMinority(self, livingByMeta.get());
+        return !health.live(node) && !cutOff;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,7 @@ class PeerWatchTest {
                         new NodeId(1),
                         () -> image,
                         node -> false,
+                        Set::of,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,
@@ -64,6 +66,7 @@ class PeerWatchTest {
                         new NodeId(1),
                         () -> image,
                         node -> false,
+                        Set::of,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,
@@ -81,25 +84,44 @@ class PeerWatchTest {
     @Test
     void aNodeThatIsCutOffFromPeersWhichKeepHintsIsBehind() throws Exception {
         OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        PeerWatch watch = cutOffFrom(cluster, Set.of(2, 3));
+        cluster.time.pass(Duration.ofSeconds(10));
+        assertThat(watch.behind()).as("meta takes seconds to see a node die").isEmpty();
+        cluster.time.pass(Duration.ofSeconds(10));
+        assertThat(watch.behind()).containsExactly(new NodeId(3));
+        watch.close();
+    }
+
+    @Test
+    void theHintsOfAnIsolatedNodeDoNotPutTheMajorityBehind() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        PeerWatch watch = cutOffFrom(cluster, Set.of(3));
+        cluster.time.pass(Duration.ofSeconds(20));
+        assertThat(watch.behind()).isEmpty();
+        watch.close();
+    }
+
+    /** That of node 1, while meta sees all three alive, and hints for it on node 3. */
+    private static PeerWatch cutOffFrom(OneThreadCluster cluster, Set<Integer> unreachable) {
         ClusterImage image = cluster.node(1).images().image();
-        Peers unreachable =
+        Peers peers =
                 node -> {
-                    throw new PeerException(node, PeerException.Kind.UNREACHABLE, "no route");
+                    if (unreachable.contains(node.value())) {
+                        throw new PeerException(node, PeerException.Kind.UNREACHABLE, "no route");
+                    }
+                    return withoutHints(node);
                 };
         PeerWatch watch =
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
                         new NodeId(3)::equals,
-                        unreachable,
+                        () -> Set.of(new NodeId(1), new NodeId(2), new NodeId(3)),
+                        peers,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,
                         cluster.time::instant);
         watch.start();
-        cluster.time.pass(Duration.ofSeconds(10));
-        assertThat(watch.behind()).as("meta takes seconds to see a node die").isEmpty();
-        cluster.time.pass(Duration.ofSeconds(10));
-        assertThat(watch.behind()).containsExactly(new NodeId(3));
-        watch.close();
+        return watch;
     }
 }

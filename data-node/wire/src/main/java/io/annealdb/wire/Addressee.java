@@ -71,7 +71,7 @@ final class Addressee implements ClientInterceptor {
 
     /**
      * The side that is called, if it is a data node: that of another cluster may have the same
-     * number. A meta node has to hear such callers, since its own folder may have been lost.
+     * number. A meta node must receive such calls, since its own folder may have been lost.
      *
      * @throws StatusRuntimeException if the call is for a node of another cluster
      */

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /**
- * For how long this process has stood still, stopped by a signal, a collection or its hypervisor:
- * the sum of the gaps between calls that should come each second. Any thread may use it.
+ * For how long this process was frozen, by a signal, a collection or its hypervisor: the sum of the
+ * gaps between calls that should come each second. Any thread may use it.
  */
 public final class FrozenTime {
     /** Somebody has to call {@link #millis} so often. */

@@ -6,9 +6,8 @@ import io.annealdb.points.NodeId;
 import java.util.Optional;
 
 /**
- * Finds out that this process is no member any more, as one is not that was frozen or cut off while
- * the operator gave it up: what it stored would be lost, and what it read stale. One thread at a
- * time follows images; any may ask.
+ * Detects that this process was removed or replaced while it was frozen or partitioned: what it
+ * stored would be lost, and what it read stale. One thread at a time follows images; any may ask.
  */
 final class Supersession {
     private final NodeId self;

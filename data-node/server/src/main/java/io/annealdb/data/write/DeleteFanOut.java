@@ -127,7 +127,7 @@ final class DeleteFanOut {
         attempts++;
         Delete delete = new Delete(stamps.begin(), series, minTime, maxTime);
         if (late.getAsBoolean()) { // after the stamp: a freeze may come at any line
-            return giveUp("this node has stood still meanwhile");
+            return giveUp("this node was frozen while it ran");
         }
         return send(some, delete, true).thenCompose(answers -> decide(delete, answers, late));
     }

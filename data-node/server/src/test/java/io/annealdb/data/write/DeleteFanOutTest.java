@@ -188,7 +188,7 @@ class DeleteFanOutTest {
         late = true;
         scene.peers.answering(2, call -> ReplicaReply.Stored.ALL);
         scene.peers.callsTo(2).get(0).answer().complete(new ReplicaReply.Shadowed(500));
-        assertThat(outcome.join().toString()).contains("has stood still");
+        assertThat(outcome.join().toString()).contains("was frozen");
         assertThat(scene.peers.callsTo(2))
                 .hasSize(2)
                 .allMatch(call -> call.delete().delete().stamp().hlc() < 500);
@@ -198,7 +198,7 @@ class DeleteFanOutTest {
     @Test
     void aDeleteThatIsLateBeforeItsFirstStampGoesNowhere() {
         late = true;
-        assertThat(delete().join().toString()).contains("has stood still");
+        assertThat(delete().join().toString()).contains("was frozen");
         assertThat(scene.peers.callsTo(2)).isEmpty();
         assertThat(scene.kept).isEmpty();
         over();

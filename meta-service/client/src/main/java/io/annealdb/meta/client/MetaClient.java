@@ -105,8 +105,8 @@ public final class MetaClient implements MetaService {
     }
 
     /**
-     * Not a drop, which could hit what another client has made since, nor what would fail the
-     * second time because it has succeeded the first.
+     * Not a drop by name, which could hit what another client has made since, nor what would fail
+     * the second time because it has succeeded the first.
      */
     private static boolean mayRepeat(MetaCommand command) {
         return switch (command.getCommandCase()) {

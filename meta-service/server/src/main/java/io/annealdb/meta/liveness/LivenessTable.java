@@ -38,14 +38,13 @@ public final class LivenessTable {
     private final ClosedStamps closed = new ClosedStamps();
     private final Map<Integer, Heard> byNode = new HashMap<>(); // under this object's lock
 
-    /** Of a process that never stands still. */
+    /** Of a process that is never frozen. */
     public LivenessTable(InstantSource clock) {
         this(clock, () -> 0);
     }
 
     /**
-     * @param frozenMillis for how long this process has stood still so far: that is nobody's
-     *     silence
+     * @param frozenMillis for how long this process was frozen so far: that is nobody's silence
      */
     public LivenessTable(InstantSource clock, LongSupplier frozenMillis) {
         this.frozenMillis = frozenMillis;
@@ -95,7 +94,7 @@ public final class LivenessTable {
         return heard == null ? startMillis : heard.atMillis();
     }
 
-    /** Whether its last heartbeat was of a life that meta has not counted yet. */
+    /** Whether its last heartbeat was of an unregistered incarnation. */
     public boolean runsUnregistered(NodeId node) {
         return lastRequest(node).getIncarnation() < 0;
     }

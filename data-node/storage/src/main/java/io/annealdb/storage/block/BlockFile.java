@@ -89,6 +89,9 @@ public final class BlockFile extends PinnedFile {
     /** Where the blocks lie; null until somebody asks, in a file of very many series. */
     private volatile BlockIndex index;
 
+    /** What {@link #index} will say of its series, if that is known before; else null. */
+    private volatile RoaringBitmap assumedIds;
+
     private final Lock loading = new ReentrantLock();
     private Reference<StampTable> stamps; // null until somebody asks
 
@@ -387,7 +390,24 @@ public final class BlockFile extends PinnedFile {
 
     /** Numbers of the series that have a block here; shared, not to be changed. */
     public RoaringBitmap ids() {
-        return index().numbers;
+        RoaringBitmap assumed = assumedIds;
+        return index == null && assumed != null ? assumed : index().numbers;
+    }
+
+    /**
+     * Spares {@link #ids} the loading of the index.
+     *
+     * @param ids as this process had them when the file was last open
+     */
+    public void assumeIds(RoaringBitmap ids) {
+        if (!isLoaded()) {
+            assumedIds = ids;
+        }
+    }
+
+    /** Whether {@link #ids} answers without reading. */
+    public boolean knowsIds() {
+        return isLoaded() || assumedIds != null;
     }
 
     /** Gives each measurement with each of its shapes; decoded for each call. */

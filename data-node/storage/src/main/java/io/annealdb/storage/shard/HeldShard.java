@@ -101,8 +101,11 @@ public final class HeldShard implements Shard {
             LocalShard opened =
                     opener.open(spec, new ShardOpening(spec, services, condition, openedBefore));
             RestingSums sums = restingSums == null ? null : restingSums.get();
-            if (sums != null && lossesAtRest == losses() && health() == ShardHealth.WHOLE) {
-                opened.resumeSums(sums);
+            if (lossesAtRest == losses() && health() == ShardHealth.WHOLE) {
+                if (sums != null) {
+                    opened.resumeSums(sums);
+                }
+                rest.seriesByFile().ifPresent(opened::resumeSeries);
             }
             restingSums = null;
             open = opened;

@@ -26,6 +26,7 @@ import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.read.ShardRoots;
 import io.annealdb.storage.shard.read.SubcellReader;
 import io.annealdb.storage.shard.state.JournalShare;
+import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
 import io.annealdb.storage.shard.write.BlockSalvage;
@@ -36,7 +37,9 @@ import io.annealdb.storage.shard.write.ShardWrites;
 import io.annealdb.storage.shard.write.Upkeep;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -308,15 +311,25 @@ public final class LocalShard implements Shard {
         return state.files().files().stream().mapToLong(file -> file.file().heapBytes()).sum();
     }
 
-    /** Those that its files say, which is all, unless it is not known what very long ones hold. */
-    private Optional<RoaringBitmap> knownSeries() {
-        try (Snapshot now = state.snapshot()) {
-            if (!now.files().stream().allMatch(file -> file.file().isLoaded())) {
+    /** By the name of each file; empty if a long one has not been read. */
+    private Optional<Map<String, RoaringBitmap>> knownSeries() {
+        Map<String, RoaringBitmap> byFile = new HashMap<>();
+        for (ShardFile file : state.files().files()) {
+            if (!file.file().knowsIds()) {
                 return Optional.empty();
             }
-            RoaringBitmap series = now.ids();
-            series.runOptimize();
-            return Optional.of(series);
+            byFile.put(file.entry().name(), file.file().ids());
+        }
+        return Optional.of(Map.copyOf(byFile));
+    }
+
+    /** Gives its files the series that they had when it came to rest. */
+    void resumeSeries(Map<String, RoaringBitmap> byFile) {
+        for (ShardFile file : state.files().files()) {
+            RoaringBitmap ids = byFile.get(file.entry().name());
+            if (ids != null) {
+                file.file().assumeIds(ids);
+            }
         }
     }
 

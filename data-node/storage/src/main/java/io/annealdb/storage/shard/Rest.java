@@ -1,9 +1,11 @@
 package io.annealdb.storage.shard;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.Fence;
+import java.util.Map;
 import java.util.Optional;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -14,7 +16,7 @@ import org.roaringbitmap.RoaringBitmap;
  * @param deletes whether it has any
  * @param highest of its rows and deletes
  * @param files how many block files it has
- * @param series their numbers; empty if they were not asked for since the shard was opened
+ * @param seriesByFile the numbers of each file's series, by its name; empty if they were not read
  * @param merged whether even a cold shard would have no files merged, and no deletes purged
  */
 record Rest(
@@ -26,7 +28,7 @@ record Rest(
         long bytes,
         long rows,
         int files,
-        Optional<RoaringBitmap> series,
+        Optional<Map<String, RoaringBitmap>> seriesByFile,
         boolean merged) {
     /** Of a shard that has nothing. */
     static final Rest EMPTY =
@@ -39,17 +41,28 @@ record Rest(
                     0,
                     0,
                     0,
-                    Optional.of(new RoaringBitmap()),
+                    Optional.of(Map.of()),
                     true);
 
     /** Series that lie scattered take up to two bytes each. */
     private static final int SMALL_SERIES_BYTES = 1_024;
 
+    /** The numbers of its series; empty if they were not read. Not to be changed. */
+    Optional<RoaringBitmap> series() {
+        return seriesByFile
+                .map(Map::values)
+                .map(
+                        all ->
+                                all.size() == 1
+                                        ? all.iterator().next()
+                                        : RoaringBitmap.or(all.iterator()));
+    }
+
     /** Without what is large, and can be read from the shard's files again. */
     Rest light() {
-        boolean large =
-                series.filter(ids -> ids.getLongSizeInBytes() > SMALL_SERIES_BYTES).isPresent();
-        return large
+        long seriesBytes =
+                Each.sum(seriesByFile.orElse(Map.of()).values(), RoaringBitmap::getLongSizeInBytes);
+        return seriesBytes > SMALL_SERIES_BYTES
                 ? new Rest(
                         root,
                         deletes,

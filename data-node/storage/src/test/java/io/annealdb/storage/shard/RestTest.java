@@ -2,6 +2,7 @@ package io.annealdb.storage.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class RestTest {
                 7,
                 8,
                 1,
-                Optional.of(RoaringBitmap.bitmapOf(scattered)),
+                Optional.of(Map.of("1", RoaringBitmap.bitmapOf(scattered))),
                 true);
     }
 

@@ -88,7 +88,11 @@ public record Snapshot(
      * Several threads that come here share the work.
      */
     public void load() {
-        files.forEach(file -> file.file().loadUnlessBusy());
+        for (ShardFile file : files) {
+            if (!file.file().knowsIds()) {
+                file.file().loadUnlessBusy();
+            }
+        }
         files.forEach(file -> file.file().ids());
     }
 

@@ -1,0 +1,91 @@
+package io.annealdb.storage.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterators;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.Shape;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.TestEngine;
+import io.annealdb.storage.testing.TestOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A shard that is opened again knows its series without loading the indexes of large files. */
+class RestingSeriesTest {
+    /** With so many, and their long keys, a file's index is loaded on demand. */
+    private static final int SERIES = 1_000;
+
+    private static final String PADDING = "x".repeat(400);
+
+    private final Fixture fixture = new Fixture(1, new TestOptions().build());
+    private final HeldShard shard = (HeldShard) fixture.shard;
+
+    RestingSeriesTest() throws IOException {}
+
+    @BeforeEach
+    void restWithALargeFile() throws IOException {
+        fixture.engine.openOrCreate(TestEngine.spec(8)).store(pods("elsewhere"));
+        shard.store(pods("old"));
+        shard.flush();
+        assertThat(shard.rest()).isTrue();
+    }
+
+    private Rows pods(String prefix) {
+        Rows.Builder rows = Rows.builder();
+        int shape = rows.shape(new Shape(List.of(new Shape.Column("v", FieldType.INTEGER))));
+        int stamp = rows.stamp(fixture.rows.nextStamp());
+        for (int pod = 0; pod < SERIES; pod++) {
+            SeriesKey key = SeriesKey.of("m", Map.of("pod", prefix + pod, "z", PADDING));
+            rows.row(rows.series(key), TestEngine.GRID.range().start(), shape, stamp);
+            rows.value(1);
+        }
+        return rows.build();
+    }
+
+    private int seriesScanned(String pod) throws IOException {
+        SeriesPredicate one = new SeriesPredicate.TagIs("pod", pod);
+        try (ShardView view = shard.view()) {
+            return Iterators.size(
+                    view.scan(
+                            new ShardView.Scan(
+                                    one, List.of("v"), Long.MIN_VALUE, Long.MAX_VALUE, true)));
+        }
+    }
+
+    private boolean isLoaded() throws IOException {
+        return shard.opened().state.files().files().get(0).file().isLoaded();
+    }
+
+    @Test
+    void aScanLoadsOnlyTheShardThatHasItsSeries() throws IOException {
+        for (int opening = 0; opening < 2; opening++) {
+            assertThat(seriesScanned("elsewhere7")).isZero();
+            assertThat(isLoaded()).isFalse();
+            assertThat(shard.rest()).isTrue();
+        }
+        assertThat(seriesScanned("old7")).isEqualTo(1);
+        assertThat(isLoaded()).isTrue();
+    }
+
+    @Test
+    void seriesOfLaterFilesAndOfMergesAreFound() throws IOException {
+        shard.store(pods("new"));
+        shard.flush();
+        assertThat(shard.rest()).isTrue();
+        assertThat(shard.seriesIds().getCardinality()).isEqualTo(2 * SERIES);
+        assertThat(seriesScanned("new7")).isEqualTo(1);
+
+        shard.compactFully();
+        assertThat(shard.rest()).isTrue();
+        assertThat(seriesScanned("old7")).isEqualTo(1);
+        assertThat(seriesScanned("new7")).isEqualTo(1);
+    }
+}

@@ -43,6 +43,7 @@ final class SlicePicker {
 
     private final long start;
     private final long end;
+    private final List<String> tags;
     private final Function<SeriesKey, GroupKey> groupOf;
 
     /** By measurement: the first groups, each with its series if it has only one. */
@@ -56,6 +57,7 @@ final class SlicePicker {
     SlicePicker(long start, long end, List<String> tags) {
         this.start = start;
         this.end = end;
+        this.tags = tags;
         this.groupOf = GroupKey.by(tags);
     }
 
@@ -66,10 +68,19 @@ final class SlicePicker {
      * @return empty where asking first does not pay, or the groups are too many to be named
      */
     Optional<SeriesPredicate> pick(List<MeasurementRead> reads, OpenShards shards, long pageBytes) {
-        long measurements = Math.max(1, Each.sum(reads, read -> read.measurements().size()));
-        if (end == start
-                || end > HELD_MAX / measurements
-                || !Iterables.all(reads, SlicePicker::isOfManyShards)) {
+        if (end == start || !Iterables.all(reads, SlicePicker::isOfShards)) {
+            return Optional.empty();
+        }
+        long measurements = Each.sum(reads, read -> read.measurements().size());
+        if (measurements == 1 && tags.size() == 1 && end - start <= TERMS_MAX) {
+            Optional<SeriesPredicate> byValues =
+                    new ValueSlice(reads.get(0), tags.get(0), shards, start, end).pick(pageBytes);
+            if (byValues.isPresent()) {
+                return byValues;
+            }
+        }
+        if (end > HELD_MAX / Math.max(1, measurements)
+                || Iterables.any(reads, read -> read.sources().size() < SHARDS_MIN)) {
             return Optional.empty();
         }
         for (MeasurementRead read : reads) {
@@ -78,8 +89,8 @@ final class SlicePicker {
         return named();
     }
 
-    private static boolean isOfManyShards(MeasurementRead read) {
-        return read.sources().size() >= SHARDS_MIN
+    private static boolean isOfShards(MeasurementRead read) {
+        return !read.sources().isEmpty()
                 && Iterables.all(read.sources(), ShardSource.class::isInstance);
     }
 

@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,5 +53,16 @@ class SeriesSliceTest {
         }
         assertThat(Answer.of(cluster, "SELECT sum(f) FROM m GROUP BY h SLIMIT 3").lines())
                 .hasSize(3);
+    }
+
+    /** As InfluxDB 1.6.7 answers. */
+    @Test
+    void aValueThatIsNotTheLastComesAfterThoseThatBeginWithIt() {
+        FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
+        cluster.write("db", "m,h=h1,r=eu f=1 1").write("db", "m,h=h10,r=eu f=2 1");
+        assertThat(Answer.of(cluster, "SELECT f FROM m GROUP BY * SLIMIT 1")).contains("h10");
+        assertThat(Answer.of(cluster, "SELECT f FROM m GROUP BY h SLIMIT 1"))
+                .contains("h1")
+                .doesNotContain("h10");
     }
 }

@@ -23,10 +23,14 @@ import java.util.function.Predicate;
  * InfluxDB orders its answers.
  */
 public final class GroupKey implements Comparable<GroupKey> {
-    /** The order in which SLIMIT picks: by the tags that are there, without those that are not. */
+    /**
+     * The order in which InfluxDB's SLIMIT picks: by the text {@code host|region|h1|eu} of the tags
+     * that have a value. So {@code h10} comes before {@code h1} unless that is the last value.
+     */
     public static final Comparator<GroupKey> PICKING = GroupKey::comparePicking;
 
     private static final byte[] END = {0, 0};
+    private static final int BAR = '|';
 
     private final List<String> tags;
     private final byte[] bytes;
@@ -158,9 +162,17 @@ public final class GroupKey implements Comparable<GroupKey> {
         return bytes;
     }
 
-    /** What it sorts by in the order of {@link #PICKING}: its measurement comes first. */
+    /**
+     * What it sorts by in the order of {@link #PICKING}: its measurement comes first. The key
+     * itself comes last, for values with bars, which may give two groups one text.
+     */
     public byte[] pickingBytes() {
-        return Bytes.concat(Arrays.copyOf(bytes, end(0) + END.length), tagsPresent());
+        int measurementEnd = end(0) + END.length;
+        return Bytes.concat(
+                Arrays.copyOf(bytes, measurementEnd),
+                tagsPresent(),
+                END,
+                Arrays.copyOfRange(bytes, measurementEnd, bytes.length));
     }
 
     public String measurement() {
@@ -235,9 +247,17 @@ public final class GroupKey implements Comparable<GroupKey> {
     }
 
     private static int comparePicking(GroupKey one, GroupKey other) {
-        return !one.sharesMeasurement(other) || one.hasTagsOf(other)
+        boolean asAnswers =
+                !one.sharesMeasurement(other) || one.hasTagsOf(other) && !one.mayEndFirst(other);
+        return asAnswers
                 ? one.compareTo(other)
-                : Arrays.compareUnsigned(one.tagsPresent(), other.tagsPresent());
+                : Arrays.compareUnsigned(one.pickingBytes(), other.pickingBytes());
+    }
+
+    /** Whether a value of either key may end where the two begin to differ. */
+    private boolean mayEndFirst(GroupKey other) {
+        int at = Arrays.mismatch(bytes, other.bytes);
+        return at >= 0 && (bytes[at] == 0 || other.bytes[at] == 0);
     }
 
     /** Whether another key of its measurement has values for the same tags. */
@@ -262,18 +282,23 @@ public final class GroupKey implements Comparable<GroupKey> {
         return end <= other.bytes.length && Arrays.equals(bytes, 0, end, other.bytes, 0, end);
     }
 
-    /** The names of the tags that have a value, then these values, each ended as a part is. */
+    /** The names of the tags that have a value, then these values, joined by bars. */
     private byte[] tagsPresent() {
         ByteWriter names = new ByteWriter(bytes.length);
         ByteWriter values = new ByteWriter(bytes.length);
         int from = end(0) + END.length;
         for (String tag : tags) {
-            int next = end(from) + END.length;
-            if (next > from + END.length) {
-                append(tag.getBytes(StandardCharsets.UTF_8), names);
-                values.writeBytes(bytes, from, next);
+            int end = end(from);
+            if (end > from) {
+                if (names.size() > 0) {
+                    names.writeByte(BAR);
+                }
+                byte[] name = tag.getBytes(StandardCharsets.UTF_8);
+                names.writeBytes(name, 0, name.length);
+                values.writeByte(BAR);
+                values.writeBytes(bytes, from, end);
             }
-            from = next;
+            from = end + END.length;
         }
         return Bytes.concat(names.toBytes(), values.toBytes());
     }

@@ -11,7 +11,6 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +36,6 @@ final class SlicePicker {
 
     /** Of the predicate that names the groups, which each node is sent. */
     static final int TEXT_BYTES_MAX = PredicateCodec.BYTES_MAX / 8 * 3;
-
-    private static final Comparator<GroupKey> ORDER =
-            GroupKey.PICKING.thenComparing(Comparator.naturalOrder());
 
     private final long start;
     private final long end;
@@ -112,8 +108,8 @@ final class SlicePicker {
     private void add(SeriesKey series) {
         GroupKey group = groupOf.apply(series);
         NavigableMap<GroupKey, Optional<SeriesKey>> groups =
-                first.computeIfAbsent(group.measurement(), name -> new TreeMap<>(ORDER));
-        if (groups.size() < end || ORDER.compare(group, groups.lastKey()) <= 0) {
+                first.computeIfAbsent(group.measurement(), name -> new TreeMap<>(GroupKey.PICKING));
+        if (groups.size() < end || GroupKey.PICKING.compare(group, groups.lastKey()) <= 0) {
             groups.merge(group, Optional.of(series), (one, other) -> one.filter(series::equals));
             if (groups.size() > end) {
                 groups.pollLastEntry();

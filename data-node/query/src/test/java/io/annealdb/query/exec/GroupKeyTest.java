@@ -99,10 +99,10 @@ class GroupKeyTest {
     private static String pickingText(GroupKey key) {
         Map<String, String> present = new TreeMap<>(key.tagMap());
         present.values().removeIf(String::isEmpty);
-        List<String> parts = new ArrayList<>(List.of(key.measurement()));
-        parts.addAll(present.keySet());
+        List<String> parts = new ArrayList<>(present.keySet());
         parts.addAll(present.values());
-        return String.join("\0", parts);
+        String ties = String.join("\0", key.tagMap().values());
+        return key.measurement() + "\0" + String.join("|", parts) + "\0" + ties;
     }
 
     private static String word(Random random) {

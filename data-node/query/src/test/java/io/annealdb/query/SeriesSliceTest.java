@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,15 +41,7 @@ class SeriesSliceTest {
     private static void assertSlices(FakeCluster cluster) {
         for (String where : List.of("", "WHERE p != 'none'", "WHERE p =~ /1/", "WHERE f > 4")) {
             for (String slice : SLICES) {
-                String statement = "SELECT sum(f) FROM %s " + where + " GROUP BY h " + slice;
-                // The slice of two measurements is not found by values.
-                String both = Answer.of(cluster, statement.formatted("m, other"));
-                List<String> expected = both.lines().filter(line -> line.startsWith("m")).toList();
-                for (long share : new long[] {1, 1 << 20}) {
-                    String found =
-                            Answer.of(cluster, statement.formatted("m"), Contexts.withShare(share));
-                    assertThat(found.lines()).as(statement).containsExactlyElementsOf(expected);
-                }
+                assertSlice(cluster, where + " GROUP BY h " + slice);
             }
         }
         assertThat(Answer.of(cluster, "SELECT sum(f) FROM m GROUP BY h SLIMIT 3").lines())
@@ -64,5 +57,43 @@ class SeriesSliceTest {
         assertThat(Answer.of(cluster, "SELECT f FROM m GROUP BY h SLIMIT 1"))
                 .contains("h1")
                 .doesNotContain("h10");
+    }
+
+    /** Values begin with one another, some series miss tags, and some groups have several. */
+    @Test
+    void aSliceOfSeveralTagsEqualsThatOfAllSeries() {
+        List<String> words =
+                List.of("a", "a1", "a10", "a1~", "a2", "a~", "b", "b-", "c", "a|b", "é");
+        for (int seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            FakeCluster cluster = new FakeCluster(100, 1 + seed % 2, 50).create("db");
+            int[] wordsOfTag = random.ints(3, 1, seed % 5 == 0 ? 12 : 10).toArray();
+            for (int row = 0; row < 80; row++) {
+                StringBuilder line = new StringBuilder("m");
+                for (int tag = 0; tag < 3; tag++) {
+                    if (seed % 3 > 0 || random.nextInt(30) > 0) {
+                        line.append(",t" + tag + "=" + words.get(random.nextInt(wordsOfTag[tag])));
+                    }
+                }
+                cluster.write("db", line + " f=" + row + " " + row * (1 + seed % 4));
+            }
+            cluster.write("db", "other f=1 5");
+            for (String slice : SLICES) {
+                assertSlice(cluster, "GROUP BY * " + slice);
+                assertSlice(cluster, "WHERE t1 != 'a2' GROUP BY t0, t2 " + slice);
+            }
+        }
+    }
+
+    private static void assertSlice(FakeCluster cluster, String clauses) {
+        // The slice of two measurements is not found by values.
+        String both = Answer.of(cluster, "SELECT sum(f) FROM m, other " + clauses);
+        List<String> expected = both.lines().filter(line -> line.startsWith("m")).toList();
+        for (long share : new long[] {1, 2 << 10, 1 << 20}) {
+            String statement = "SELECT sum(f) FROM m " + clauses;
+            assertThat(Answer.of(cluster, statement, Contexts.withShare(share)).lines())
+                    .as("%s with a share of %d", statement, share)
+                    .containsExactlyElementsOf(expected);
+        }
     }
 }

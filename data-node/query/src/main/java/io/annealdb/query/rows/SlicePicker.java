@@ -25,7 +25,7 @@ import java.util.function.Function;
  * thread.
  */
 final class SlicePicker {
-    /** Fewer shards are asked one by one at once: that saves an exchange. */
+    /** Where all series must be listed, fewer shards are asked at once: that saves an exchange. */
     private static final int SHARDS_MIN = 4;
 
     /** Groups up to the end of the slice, of all measurements: some MB of heap. */
@@ -33,6 +33,12 @@ final class SlicePicker {
 
     /** For the tags of groups of several series, which each shard evaluates. */
     private static final int TERMS_MAX = 2_048;
+
+    /** Beyond it, sorting all groups on disk is faster than paging through values. */
+    private static final int SKIPPED_VALUES_MAX = 1 << 17;
+
+    /** A few thousand series: to list them costs less than to ask for the values of their tags. */
+    private static final long FEW_SERIES_BYTES = 512 << 10;
 
     /** Of the predicate that names the groups, which each node is sent. */
     static final int TEXT_BYTES_MAX = PredicateCodec.BYTES_MAX / 8 * 3;
@@ -68,11 +74,13 @@ final class SlicePicker {
             return Optional.empty();
         }
         long measurements = Each.sum(reads, read -> read.measurements().size());
-        if (measurements == 1 && tags.size() == 1 && end - start <= TERMS_MAX) {
-            Optional<SeriesPredicate> byValues =
-                    new ValueSlice(reads.get(0), tags.get(0), shards, start, end).pick(pageBytes);
-            if (byValues.isPresent()) {
-                return byValues;
+        if (measurements == 1) {
+            MeasurementRead read = reads.get(0);
+            TagValuePages.Source source = new TagValuePages.Source(shards, stored(read), pageBytes);
+            Optional<SeriesPredicate> found =
+                    tags.size() == 1 ? byOneTag(read, source) : bySeveralTags(read, source);
+            if (found.isPresent()) {
+                return found;
             }
         }
         if (end > HELD_MAX / Math.max(1, measurements)
@@ -85,24 +93,57 @@ final class SlicePicker {
         return named();
     }
 
+    private Optional<SeriesPredicate> byOneTag(MeasurementRead read, TagValuePages.Source source) {
+        return end - start <= TERMS_MAX && start <= SKIPPED_VALUES_MAX
+                ? new ValueSlice(source, tags.get(0), start, end).among(read.series())
+                : Optional.empty();
+    }
+
+    private Optional<SeriesPredicate> bySeveralTags(
+            MeasurementRead read, TagValuePages.Source source) {
+        if (end > TERMS_MAX) {
+            return Optional.empty();
+        }
+        long bytes = Math.min(FEW_SERIES_BYTES, source.pageBytes());
+        if (!addPage(read, source.shards(), null, bytes).more()) {
+            return named();
+        }
+        Optional<SeriesPredicate> bound =
+                new SliceBound(source, tags, (int) end).among(read.series());
+        if (bound.isEmpty()) {
+            return Optional.empty();
+        }
+        list(read.among(bound.get()), source.shards(), source.pageBytes());
+        return named();
+    }
+
     private static boolean isOfShards(MeasurementRead read) {
         return !read.sources().isEmpty()
                 && Iterables.all(read.sources(), ShardSource.class::isInstance);
     }
 
+    private static List<ShardSource> stored(MeasurementRead read) {
+        return Each.map(read.sources(), ShardSource.class::cast);
+    }
+
     private void list(MeasurementRead read, OpenShards shards, long pageBytes) {
-        List<ShardSource> stored = Each.map(read.sources(), ShardSource.class::cast);
-        SeriesPredicate where = read.series();
         SeriesKey after = null;
         do {
-            // One page of all nodes, and one that is added to it.
-            Page.Wanted<SeriesKey> wanted = new Page.Wanted<>(after, Math.max(1, pageBytes / 2));
-            Page.Builder<SeriesKey> merged = new Page.Builder<>(wanted);
-            shards.askMerged(stored, new Question.Series(where, wanted), merged::add);
-            Page<SeriesKey> page = merged.build();
-            page.names().forEach(this::add);
+            Page<SeriesKey> page = addPage(read, shards, after, pageBytes);
             after = page.more() ? Iterables.getLast(page.names()) : null;
         } while (after != null);
+    }
+
+    /** A series that was added before changes nothing. */
+    private Page<SeriesKey> addPage(
+            MeasurementRead read, OpenShards shards, SeriesKey after, long pageBytes) {
+        // One page of all nodes, and one that is added to it.
+        Page.Wanted<SeriesKey> wanted = new Page.Wanted<>(after, Math.max(1, pageBytes / 2));
+        Page.Builder<SeriesKey> merged = new Page.Builder<>(wanted);
+        shards.askMerged(stored(read), new Question.Series(read.series(), wanted), merged::add);
+        Page<SeriesKey> page = merged.build();
+        page.names().forEach(this::add);
+        return page;
     }
 
     private void add(SeriesKey series) {

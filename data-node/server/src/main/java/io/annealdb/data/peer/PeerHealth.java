@@ -41,8 +41,16 @@ public final class PeerHealth {
 
     /** Whether this node reaches fewer than half of the nodes that meta sees alive. */
     public boolean isInMinority(NodeId self, Set<NodeId> living) {
-        long reached = living.stream().filter(node -> node.equals(self) || live(node)).count();
-        return 2 * reached < living.size();
+        return 2 * reached(self, living) < living.size();
+    }
+
+    /** The same for more than half: in an even split no node is in either. */
+    public boolean isInMajority(NodeId self, Set<NodeId> living) {
+        return 2 * reached(self, living) > living.size();
+    }
+
+    private long reached(NodeId self, Set<NodeId> living) {
+        return living.stream().filter(node -> node.equals(self) || live(node)).count();
     }
 
     /** Why a peer counts as away; empty if it does not. */

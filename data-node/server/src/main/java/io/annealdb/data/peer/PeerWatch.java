@@ -274,8 +274,8 @@ public final class PeerWatch implements Closeable {
     }
 
     /**
-     * Not a peer with hints for this node while this node is the one that is cut off. For the
-     * majority an isolated peer is as a dead one: it must not make all their answers incomplete.
+     * Not a peer with hints for this node while this node reaches no majority. For the majority an
+     * isolated peer is as a dead one: it must not make all their answers incomplete.
      */
     private boolean isGone(NodeId node, Asked state) {
         boolean longSilent =
@@ -284,7 +284,7 @@ public final class PeerWatch implements Closeable {
         boolean cutOff =
                 longSilent
                         && keepsHints.test(node)
-                        && health.isInMinority(self, livingByMeta.get());
+                        && !health.isInMajority(self, livingByMeta.get());
         return !health.live(node) && !cutOff;
     }
 

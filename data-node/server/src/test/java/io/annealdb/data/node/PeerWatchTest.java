@@ -14,8 +14,10 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PeerWatchTest {
@@ -84,7 +86,7 @@ class PeerWatchTest {
     @Test
     void aNodeThatIsCutOffFromPeersWhichKeepHintsIsBehind() throws Exception {
         OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
-        PeerWatch watch = cutOffFrom(cluster, Set.of(2, 3));
+        PeerWatch watch = cutOffFrom(cluster, Set.of(2, 3), List.of(1, 2, 3));
         cluster.time.pass(Duration.ofSeconds(10));
         assertThat(watch.behind()).as("meta takes seconds to see a node die").isEmpty();
         cluster.time.pass(Duration.ofSeconds(10));
@@ -95,14 +97,24 @@ class PeerWatchTest {
     @Test
     void theHintsOfAnIsolatedNodeDoNotPutTheMajorityBehind() throws Exception {
         OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
-        PeerWatch watch = cutOffFrom(cluster, Set.of(3));
+        PeerWatch watch = cutOffFrom(cluster, Set.of(3), List.of(1, 2, 3));
         cluster.time.pass(Duration.ofSeconds(20));
         assertThat(watch.behind()).isEmpty();
         watch.close();
     }
 
-    /** That of node 1, while meta sees all three alive, and hints for it on node 3. */
-    private static PeerWatch cutOffFrom(OneThreadCluster cluster, Set<Integer> unreachable) {
+    @Test
+    void inAnEvenSplitANodeIsBehind() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        PeerWatch watch = cutOffFrom(cluster, Set.of(2, 3), List.of(1, 3));
+        cluster.time.pass(Duration.ofSeconds(20));
+        assertThat(watch.behind()).containsExactly(new NodeId(3));
+        watch.close();
+    }
+
+    /** That of node 1, while meta sees some nodes alive, and hints for it on node 3. */
+    private static PeerWatch cutOffFrom(
+            OneThreadCluster cluster, Set<Integer> unreachable, List<Integer> living) {
         ClusterImage image = cluster.node(1).images().image();
         Peers peers =
                 node -> {
@@ -116,7 +128,7 @@ class PeerWatchTest {
                         new NodeId(1),
                         () -> image,
                         new NodeId(3)::equals,
-                        () -> Set.of(new NodeId(1), new NodeId(2), new NodeId(3)),
+                        () -> living.stream().map(NodeId::new).collect(Collectors.toSet()),
                         peers,
                         new PeerHealth(new MetricRegistry()),
                         cluster.time,

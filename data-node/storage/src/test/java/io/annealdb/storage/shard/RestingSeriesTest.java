@@ -75,6 +75,13 @@ class RestingSeriesTest {
         assertThat(isLoaded()).isTrue();
     }
 
+    /** It bounds its corrections by the number of series, and must not load under its lock. */
+    @Test
+    void aDigestLoadsTheIndex() throws IOException {
+        shard.digest();
+        assertThat(isLoaded()).isTrue();
+    }
+
     @Test
     void seriesOfLaterFilesAndOfMergesAreFound() throws IOException {
         shard.store(pods("new"));

@@ -112,7 +112,7 @@ public final class LocalView extends IndexedNames implements ShardView {
      * all shards; it is given those of this one where that saves more than it costs to list them.
      */
     private RoaringBitmap select(SeriesPredicate predicate) {
-        snapshot.load();
+        snapshot.loadIds();
         boolean narrow =
                 Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
         return narrow ? index.select(predicate, held()) : index.select(predicate);

@@ -83,11 +83,17 @@ public record Snapshot(
         return parts;
     }
 
-    /**
-     * Makes the series of all files known to the index, so that they are found by their names.
-     * Several threads that come here share the work.
-     */
+    /** Loads the indexes of all files. Several threads that come here share the work. */
     public void load() {
+        files.forEach(file -> file.file().loadUnlessBusy());
+        files.forEach(file -> file.file().seriesCount());
+    }
+
+    /**
+     * Makes the series of all files known to the series index, so that they are found by their
+     * names; as {@link #load} for the files whose series are not known yet.
+     */
+    public void loadIds() {
         for (ShardFile file : files) {
             if (!file.file().knowsIds()) {
                 file.file().loadUnlessBusy();

@@ -1,6 +1,7 @@
 package io.annealdb.storage.engine;
 
 import com.google.common.collect.Comparators;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.points.time.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,6 +36,9 @@ final class HeapShortage {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
 
     private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+
+    /** Of a writer for a measurement: well below the timeout of a write. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(3);
 
     /** With empty caches. Writing takes a fifth of the heap more, even during a shortage. */
     private static final double FULL_FROM = 0.65;
@@ -122,10 +126,10 @@ final class HeapShortage {
         }
     }
 
-    /** Blocks a writer while it is decided whether the heap is full. */
+    /** Blocks a writer while it is decided whether the heap is full, but not for a slow shard. */
     void awaitVerdict() {
-        if (confirming.isLocked()) {
-            confirming.lock();
+        if (confirming.isLocked()
+                && Uninterruptibles.tryLockUninterruptibly(confirming, WAIT_MAX)) {
             confirming.unlock();
         }
     }

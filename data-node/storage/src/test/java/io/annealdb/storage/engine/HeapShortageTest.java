@@ -117,7 +117,7 @@ class HeapShortageTest {
                         });
         Thread writer = new Thread(write);
         writer.start();
-        while (!write.isDone() && writer.getState() != Thread.State.WAITING) {
+        while (!write.isDone() && writer.getState() != Thread.State.TIMED_WAITING) {
             Thread.yield();
         }
         return write;

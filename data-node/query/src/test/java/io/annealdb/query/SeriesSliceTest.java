@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class SeriesSliceTest {
 
     /** Values begin with one another, some series miss tags, and some groups have several. */
     @Test
+    @Tag("long")
     void aSliceOfSeveralTagsEqualsThatOfAllSeries() {
         List<String> words =
                 List.of("a", "a1", "a10", "a1~", "a2", "a~", "b", "b-", "c", "a|b", "é");

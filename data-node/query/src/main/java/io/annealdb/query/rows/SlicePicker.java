@@ -77,10 +77,13 @@ final class SlicePicker {
         if (measurements == 1) {
             MeasurementRead read = reads.get(0);
             TagValuePages.Source source = new TagValuePages.Source(shards, stored(read), pageBytes);
-            Optional<SeriesPredicate> found =
-                    tags.size() == 1 ? byOneTag(read, source) : bySeveralTags(read, source);
-            if (found.isPresent()) {
-                return found;
+            if (tags.size() == 1) {
+                Optional<SeriesPredicate> found = byOneTag(read, source);
+                if (found.isPresent()) {
+                    return found;
+                }
+            } else if (listFirstGroups(read, source)) {
+                return named();
             }
         }
         if (end > HELD_MAX / Math.max(1, measurements)
@@ -99,22 +102,19 @@ final class SlicePicker {
                 : Optional.empty();
     }
 
-    private Optional<SeriesPredicate> bySeveralTags(
-            MeasurementRead read, TagValuePages.Source source) {
+    /** Whether the groups up to the end of the slice were found without listing many others. */
+    private boolean listFirstGroups(MeasurementRead read, TagValuePages.Source source) {
         if (end > TERMS_MAX) {
-            return Optional.empty();
+            return false;
         }
         long bytes = Math.min(FEW_SERIES_BYTES, source.pageBytes());
         if (!addPage(read, source.shards(), null, bytes).more()) {
-            return named();
+            return true;
         }
         Optional<SeriesPredicate> bound =
                 new SliceBound(source, tags, (int) end).among(read.series());
-        if (bound.isEmpty()) {
-            return Optional.empty();
-        }
-        list(read.among(bound.get()), source.shards(), source.pageBytes());
-        return named();
+        bound.ifPresent(some -> list(read.among(some), source.shards(), source.pageBytes()));
+        return bound.isPresent();
     }
 
     private static boolean isOfShards(MeasurementRead read) {

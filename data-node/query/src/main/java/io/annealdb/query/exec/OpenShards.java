@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.Page;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Source;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The shards that a statement has opened: each source's once, all closed together. */
 public final class OpenShards implements AutoCloseable {
@@ -100,6 +102,20 @@ public final class OpenShards implements AutoCloseable {
     public <A> void askMerged(
             List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
         ask(shards, new Question.Merged<>(question), (shard, part) -> each.accept(part));
+    }
+
+    /**
+     * One page of the names that some shards have together.
+     *
+     * @param question makes the question for the page that is wanted
+     */
+    public <T extends Page.Name<T>> Page<T> mergedPage(
+            List<ShardSource> shards,
+            Page.Wanted<T> wanted,
+            Function<Page.Wanted<T>, Question.Names<Page<T>>> question) {
+        Page.Builder<T> merged = new Page.Builder<>(wanted);
+        askMerged(shards, question.apply(wanted), merged::add);
+        return merged.build();
     }
 
     /**

@@ -139,9 +139,9 @@ final class SlicePicker {
             MeasurementRead read, OpenShards shards, SeriesKey after, long pageBytes) {
         // One page of all nodes, and one that is added to it.
         Page.Wanted<SeriesKey> wanted = new Page.Wanted<>(after, Math.max(1, pageBytes / 2));
-        Page.Builder<SeriesKey> merged = new Page.Builder<>(wanted);
-        shards.askMerged(stored(read), new Question.Series(read.series(), wanted), merged::add);
-        Page<SeriesKey> page = merged.build();
+        Page<SeriesKey> page =
+                shards.mergedPage(
+                        stored(read), wanted, some -> new Question.Series(read.series(), some));
         page.names().forEach(this::add);
         return page;
     }

@@ -66,13 +66,12 @@ final class TagValuePages extends AbstractIterator<String> {
     protected String computeNext() {
         if (!left.hasNext() && more) {
             Page.Wanted<TagValue> wanted = new Page.Wanted<>(after, bytes);
-            Page.Builder<TagValue> merged = new Page.Builder<>(wanted);
-            source.shards()
-                    .askMerged(
-                            source.stored(),
-                            new Question.TagValues(where, Set.of(tag), wanted),
-                            merged::add);
-            Page<TagValue> page = merged.build();
+            Page<TagValue> page =
+                    source.shards()
+                            .mergedPage(
+                                    source.stored(),
+                                    wanted,
+                                    some -> new Question.TagValues(where, Set.of(tag), some));
             left = page.names().iterator();
             after = Iterables.getLast(page.names(), null);
             more = page.more();

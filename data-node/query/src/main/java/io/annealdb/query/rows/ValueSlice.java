@@ -49,8 +49,10 @@ record ValueSlice(TagValuePages.Source source, String tag, long start, long end)
         SeriesPredicate without =
                 new SeriesPredicate.All(List.of(where, new SeriesPredicate.TagIs(tag, "")));
         Page.Wanted<SeriesKey> one = new Page.Wanted<>(null, 1);
-        Page.Builder<SeriesKey> merged = new Page.Builder<>(one);
-        source.shards().askMerged(source.stored(), new Question.Series(without, one), merged::add);
-        return !merged.build().names().isEmpty();
+        Page<SeriesKey> first =
+                source.shards()
+                        .mergedPage(
+                                source.stored(), one, some -> new Question.Series(without, some));
+        return !first.names().isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.data.image;
 
+import com.google.common.util.concurrent.Monitor;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.RetentionPolicyInfo;
@@ -59,7 +60,7 @@ public final class ImageCache implements ClusterView, Closeable {
     private final Scheduler scheduler;
     private final InstantSource clock;
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
-    private final Object advancing = new Object();
+    private final Monitor advancing = new Monitor();
     private final AtomicBoolean asking = new AtomicBoolean();
     private final SharedQuestion newest;
     private final FailingCalls ensuring = new FailingCalls();
@@ -116,12 +117,15 @@ public final class ImageCache implements ClusterView, Closeable {
 
     /** Takes an image if it is newer than what is known, and of the same history. */
     public void advance(ClusterImage newer) {
-        synchronized (advancing) {
+        advancing.enter();
+        try {
             if (!follows(image, newer)) {
                 return;
             }
             image = newer;
             listeners.forEach(listener -> listener.accept(newer));
+        } finally {
+            advancing.leave();
         }
         synchronized (persistLock) {
             if (persisting) {
@@ -229,6 +233,21 @@ public final class ImageCache implements ClusterView, Closeable {
      */
     public ClusterImage atLeast(long version) throws MetaUnavailableException {
         return image.version() >= version ? image : linearizable();
+    }
+
+    /**
+     * Waits for a version that a peer has, and for the listeners to have taken it.
+     *
+     * @return whether it is here
+     */
+    public boolean await(long version, Duration timeout) {
+        heardOf(version);
+        Monitor.Guard arrived = advancing.newGuard(() -> image.version() >= version);
+        boolean inTime = advancing.enterWhenUninterruptibly(arrived, timeout);
+        if (inTime) {
+            advancing.leave();
+        }
+        return inTime;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.annealdb.data.peer.AnsweredPoints;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.CopySession;
 import io.annealdb.data.peer.HintsWaiting;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.QueryInfo;
 import io.annealdb.data.peer.RefusedException;
@@ -242,5 +243,12 @@ final class LocalNode implements NodeCalls {
     @Override
     public ClusterImage image() {
         return images.image();
+    }
+
+    @Override
+    public void awaitImage(long version) {
+        if (!images.await(version, ImageSpread.TIMEOUT)) {
+            throw new RefusedException("has not received version " + version + " of the metadata");
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.local.BoundedIntake;
 import io.annealdb.data.local.LocalWrites;
 import io.annealdb.data.local.OwnedShards;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.PeerWatch;
 import io.annealdb.data.peer.Peers;
@@ -131,6 +132,7 @@ final class WriteParts implements Closeable {
                 new ClusterPointsWriter(
                         images,
                         health,
+                        new ImageSpread(self, images, peers, health),
                         around.clock()::confirmed,
                         means,
                         () -> shards.superseded().or(around.engine()::writeRefusal));

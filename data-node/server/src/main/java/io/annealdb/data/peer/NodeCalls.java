@@ -121,4 +121,11 @@ public interface NodeCalls extends ShardReads {
     NodeStatusReply status();
 
     ClusterImage image();
+
+    /**
+     * Returns once this node works by a version of the image, or a later one.
+     *
+     * @throws RefusedException if that does not arrive within {@link ImageSpread#TIMEOUT}
+     */
+    void awaitImage(long version);
 }

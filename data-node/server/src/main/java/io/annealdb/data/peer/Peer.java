@@ -156,6 +156,14 @@ public interface Peer extends ShardReads {
     /** The newest cluster image over there. */
     ClusterImage image();
 
+    /**
+     * Whether the peer works by this version of the image, or a later one, within {@link
+     * ImageSpread#TIMEOUT}. Returns at once; the future never fails.
+     */
+    default CompletableFuture<Boolean> awaitImage(long version) {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /** One round trip of a comparison. */
     byte[] ask(String repairId, ShardId shard, byte[] question) throws IOException;
 

@@ -1,23 +1,27 @@
 package io.annealdb.data.query;
 
 import io.annealdb.data.image.ClusterView;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.meta.client.MetaService;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.query.QueryException;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Has meta change what it records, for a statement. This works from any node, and this node knows
- * of the change before it answers.
+ * Has meta change what it records, for a statement. This works from any node, and all live nodes
+ * know of the change before it is answered.
  */
 final class ClusterChanges {
     private final MetaService meta;
     private final ClusterView cluster;
+    private final ImageSpread spread;
     private final InstantSource clock;
 
-    ClusterChanges(MetaService meta, ClusterView cluster, InstantSource clock) {
+    ClusterChanges(MetaService meta, ClusterView cluster, ImageSpread spread, InstantSource clock) {
+        this.spread = spread;
         this.meta = meta;
         this.cluster = cluster;
         this.clock = clock;
@@ -32,9 +36,11 @@ final class ClusterChanges {
             if (!reply.getError().isEmpty()) {
                 throw new QueryException(reply.getError());
             }
+            CompletableFuture<Void> atPeers = spread.await(reply.getImageVersion());
             if (cluster.image().version() < reply.getImageVersion()) {
                 cluster.linearizable();
             }
+            atPeers.join();
         } catch (MetaUnavailableException e) {
             throw QueryException.passing(e.getMessage(), e);
         }

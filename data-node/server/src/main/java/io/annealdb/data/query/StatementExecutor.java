@@ -2,6 +2,7 @@ package io.annealdb.data.query;
 
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.monitor.MonitorTables;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.ShardReads;
@@ -92,7 +93,9 @@ public final class StatementExecutor implements Statements {
             Executor helpers) {
         this.shards = new ClusterShards(cluster, self, own, ownTrouble, peers, choice, helpers);
         this.cluster = cluster;
-        this.atMeta = new ClusterChanges(meta, cluster, clock);
+        this.atMeta =
+                new ClusterChanges(
+                        meta, cluster, new ImageSpread(self, cluster, peers, health), clock);
         this.changes = new ClusterStatements(atMeta);
         this.continuous = new ContinuousQueryStatements(atMeta, cluster);
         this.subscriptions = new SubscriptionStatements(atMeta);

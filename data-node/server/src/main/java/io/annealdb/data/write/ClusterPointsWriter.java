@@ -2,6 +2,7 @@ package io.annealdb.data.write;
 
 import com.codahale.metrics.Timer;
 import io.annealdb.data.image.ImageCache;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.data.write.ShardFanOut.Result;
@@ -44,6 +45,7 @@ public final class ClusterPointsWriter implements PointsWriter {
 
     private final ImageCache images;
     private final PeerHealth health;
+    private final ImageSpread spread;
     private final InstantSource clock;
     private final WriteMeans means;
     private final Supplier<Optional<String>> refusal;
@@ -55,12 +57,14 @@ public final class ClusterPointsWriter implements PointsWriter {
     public ClusterPointsWriter(
             ImageCache images,
             PeerHealth health,
+            ImageSpread spread,
             InstantSource clock,
             WriteMeans means,
             Supplier<Optional<String>> refusal) {
         this.images = images;
         this.refusal = refusal;
         this.health = health;
+        this.spread = spread;
         this.clock = clock;
         this.means = means;
     }
@@ -141,9 +145,11 @@ public final class ClusterPointsWriter implements PointsWriter {
         long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
         Mapped mapped = ShardMapper.map(policy, rows, now);
         Optional<MetaUnavailableException> metaAway = Optional.empty();
+        long groupsVersion = 0;
         try {
             for (int i = 0; i < ENSURE_ROUNDS_MAX && !mapped.missing().isEmpty(); i++) {
                 ClusterImage image = ensure(database, policy, mapped.missing());
+                groupsVersion = image.version();
                 Optional<RetentionPolicyInfo> grown =
                         image.database(database.id()).flatMap(db -> db.policy(policy.name()));
                 if (grown.isEmpty()) {
@@ -167,7 +173,11 @@ public final class ClusterPointsWriter implements PointsWriter {
                                 metaAway.map(Throwable::getMessage)
                                         .orElse("no shard group could be made for these times")));
             }
-            return fanOut(database.id(), mapped, stamp, level);
+            CompletableFuture<WriteOutcome> written = fanOut(database.id(), mapped, stamp, level);
+            // A node that does not know a new group would answer without these rows.
+            return groupsVersion == 0
+                    ? written
+                    : written.thenCombine(spread.await(groupsVersion), (outcome, none) -> outcome);
         } finally {
             means.underWay().over(stamp); // each part that was sent is under way by itself
         }

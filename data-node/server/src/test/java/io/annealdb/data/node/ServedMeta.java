@@ -37,6 +37,7 @@ final class ServedMeta implements Closeable {
     private final String clusterId;
     private WireServer server;
     private final int port;
+    private volatile boolean watchesMuted;
 
     ServedMeta(String clusterId, int replication) throws IOException {
         this.clusterId = clusterId;
@@ -78,6 +79,11 @@ final class ServedMeta implements Closeable {
                         new MetaIdentity(),
                         scheduler,
                         List.of(new Service()));
+    }
+
+    /** Nodes learn of changes only when they ask. */
+    void muteWatches() {
+        watchesMuted = true;
     }
 
     void cutOff() {
@@ -148,7 +154,7 @@ final class ServedMeta implements Closeable {
             meta.watch(
                     request.getNewerThan(),
                     image -> {
-                        if (!stream.isCancelled()) {
+                        if (!stream.isCancelled() && !watchesMuted) {
                             stream.onNext(reply(image));
                         }
                     },

@@ -15,6 +15,8 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.time.Scheduler;
+import io.annealdb.proto.AwaitImageReply;
+import io.annealdb.proto.AwaitImageRequest;
 import io.annealdb.proto.CopyChunk;
 import io.annealdb.proto.CopyReply;
 import io.annealdb.proto.CurrentImageReply;
@@ -481,5 +483,15 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     @Override
     public void currentImage(CurrentImageRequest request, StreamObserver<CurrentImageReply> out) {
         answer(out, () -> CurrentImageReply.newBuilder().setImage(node.image().toProto()).build());
+    }
+
+    @Override
+    public void awaitImage(AwaitImageRequest request, StreamObserver<AwaitImageReply> out) {
+        answer(
+                out,
+                () -> {
+                    node.awaitImage(request.getVersion());
+                    return AwaitImageReply.getDefaultInstance();
+                });
     }
 }

@@ -9,6 +9,7 @@ import io.annealdb.data.gossip.Whisper;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.CopySession;
 import io.annealdb.data.peer.HintsWaiting;
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerException.Kind;
@@ -22,6 +23,7 @@ import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.AwaitImageRequest;
 import io.annealdb.proto.CurrentImageRequest;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.FilesHereRequest;
@@ -195,24 +197,31 @@ final class GrpcPeer implements Peer {
 
     private CompletableFuture<ReplicaReply> soon(
             Function<DataNodeGrpc.DataNodeFutureStub, ListenableFuture<WriteReply>> call) {
-        CompletableFuture<ReplicaReply> reply = new CompletableFuture<>();
+        return soon(writeTimeout, call, WriteMessages::decode);
+    }
+
+    private <M, R> CompletableFuture<R> soon(
+            Duration timeout,
+            Function<DataNodeGrpc.DataNodeFutureStub, ListenableFuture<M>> call,
+            Function<M, R> decode) {
+        CompletableFuture<R> reply = new CompletableFuture<>();
         try {
             DataNodeGrpc.DataNodeFutureStub stub =
                     DataNodeGrpc.newFutureStub(channels.at(node, address()))
-                            .withDeadlineAfter(writeTimeout.toNanos(), TimeUnit.NANOSECONDS);
-            Futures.addCallback(call.apply(stub), completing(reply), callbacks);
+                            .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            Futures.addCallback(call.apply(stub), completing(reply, decode), callbacks);
         } catch (RuntimeException e) {
             reply.completeExceptionally(Failures.peer(node, e));
         }
         return reply;
     }
 
-    private FutureCallback<WriteReply> completing(CompletableFuture<ReplicaReply> reply) {
+    private <M, R> FutureCallback<M> completing(CompletableFuture<R> reply, Function<M, R> decode) {
         return new FutureCallback<>() {
             @Override
-            public void onSuccess(WriteReply message) {
+            public void onSuccess(M message) {
                 try {
-                    reply.complete(WriteMessages.decode(message));
+                    reply.complete(decode.apply(message));
                 } catch (RuntimeException e) {
                     reply.completeExceptionally(Failures.peer(node, e));
                 }
@@ -248,6 +257,13 @@ final class GrpcPeer implements Peer {
                                 NAMES_MAX,
                                 stub -> stub.currentImage(CurrentImageRequest.getDefaultInstance()))
                         .getImage());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> awaitImage(long version) {
+        AwaitImageRequest request = AwaitImageRequest.newBuilder().setVersion(version).build();
+        return soon(ImageSpread.TIMEOUT, stub -> stub.awaitImage(request), reply -> true)
+                .exceptionally(failure -> false);
     }
 
     @Override

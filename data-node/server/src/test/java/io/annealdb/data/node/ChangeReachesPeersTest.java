@@ -1,0 +1,48 @@
+package io.annealdb.data.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.annealdb.data.peer.Peer;
+import io.annealdb.data.write.Consistency;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What one node has acknowledged, the next request finds at another, whose watch is late. */
+class ChangeReachesPeersTest {
+    private static final long WEEK = Duration.ofDays(7).toNanos();
+
+    @Test
+    void statementsAndNewShardGroups(@TempDir Path root) throws Exception {
+        try (RealCluster cluster = new RealCluster(root, 1).start(1, 2)) {
+            cluster.createDatabase("db");
+            long version = cluster.meta.image().version();
+            Peer second = cluster.parts(1).peers().peer(cluster.parts(2).self());
+            cluster.parts(1).images().linearizable();
+            await().until(() -> second.awaitImage(version).join());
+            cluster.meta.muteWatches();
+            // Each attempt is another change: on a busy machine a peer may miss the timeout.
+            AtomicInteger attempt = new AtomicInteger();
+            await().untilAsserted(
+                            () -> {
+                                String name = "p" + attempt.incrementAndGet();
+                                cluster.query(
+                                        1,
+                                        "CREATE RETENTION POLICY %s ON db DURATION 1d REPLICATION 1"
+                                                .formatted(name));
+                                assertThat(cluster.query(2, "SHOW RETENTION POLICIES"))
+                                        .contains(name);
+                            });
+            await().untilAsserted(
+                            () -> {
+                                long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
+                                cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
+                                assertThat(cluster.parts(2).images().image().version())
+                                        .isEqualTo(cluster.meta.image().version());
+                            });
+        }
+    }
+}

@@ -4,19 +4,17 @@ import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
-import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ColumnReader;
+import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +41,6 @@ public record FoundMeasurement(
         Set<String> hiddenFields,
         Set<String> subqueryTags,
         OpenShards shards) {
-    /**
-     * Of the names in one question. Nodes of earlier releases take no longer predicate than twice
-     * that, and the condition needs room too.
-     */
-    static final int NAMES_BYTES_MAX = PredicateCodec.BYTES_MAX / 2;
-
     public FoundMeasurement {
         sources = List.copyOf(sources);
         fields = Map.copyOf(fields);
@@ -176,7 +168,9 @@ public record FoundMeasurement(
         stored.forEach(
                 (sources, measurements) -> {
                     List<ShardSource> shards = Each.map(sources, ShardSource.class::cast);
-                    for (SeriesPredicate series : named(measurements)) {
+                    for (SeriesPredicate series :
+                            NamedMeasurements.predicates(
+                                    Each.map(measurements, FoundMeasurement::name))) {
                         open.askMerged(
                                 shards,
                                 new Question.TagKeys(series),
@@ -184,25 +178,5 @@ public record FoundMeasurement(
                     }
                 });
         return tags;
-    }
-
-    /** Their series, in as few predicates as can be sent. */
-    private static List<SeriesPredicate> named(List<FoundMeasurement> measurements) {
-        List<SeriesPredicate> predicates = new ArrayList<>();
-        for (Iterator<FoundMeasurement> left = measurements.iterator(); left.hasNext(); ) {
-            List<SeriesPredicate> names = new ArrayList<>();
-            for (long bytes = 0; bytes < NAMES_BYTES_MAX && left.hasNext(); ) {
-                FoundMeasurement next = left.next();
-                names.add(new SeriesPredicate.MeasurementIs(next.name));
-                bytes += next.nameBytes();
-            }
-            predicates.add(new SeriesPredicate.Any(names));
-        }
-        return predicates;
-    }
-
-    /** What its name takes in a predicate, at most. */
-    int nameBytes() {
-        return name.getBytes(StandardCharsets.UTF_8).length + Integer.BYTES;
     }
 }

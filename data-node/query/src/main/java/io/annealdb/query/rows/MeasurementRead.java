@@ -14,6 +14,7 @@ import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.exec.ScanFilter;
@@ -136,14 +137,14 @@ public final class MeasurementRead {
                     new LinkedHashSet<>(first.names); // in order they are sorted at once
             Map<String, FieldType> fields = new HashMap<>(first.found.fields());
             boolean shared = first.found.goesWith(fields);
-            long bytes = first.found.nameBytes();
+            long bytes = NamedMeasurements.bytes(first.measurement());
             while (shared
                     && next < reads.size()
-                    && bytes < FoundMeasurement.NAMES_BYTES_MAX
+                    && bytes < NamedMeasurements.BYTES_MAX
                     && reads.get(next).found.goesWith(fields)
                     && reads.get(next).sources().equals(first.sources())
                     && names.add(reads.get(next).measurement())) {
-                bytes += reads.get(next).found.nameBytes();
+                bytes += NamedMeasurements.bytes(reads.get(next).measurement());
                 fields.putAll(reads.get(next++).found.fields());
             }
             out.add(names.size() == 1 ? first : first.with(names, fields));

@@ -9,14 +9,16 @@ import io.annealdb.query.exec.MeasurementPages;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
-import io.annealdb.query.regex.GoRegex;
 import io.annealdb.query.rows.FoundMeasurement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the measurements that a regular expression in FROM means, and their fields. */
+/**
+ * Finds the measurements that a regular expression or a list of names in FROM means, and their
+ * fields.
+ */
 final class MatchingMeasurements {
     private final OpenShards open;
     private final List<ShardSource> shards;
@@ -56,10 +58,10 @@ final class MatchingMeasurements {
         }
     }
 
-    MatchingMeasurements(OpenShards open, List<ShardSource> shards, String regex) {
+    MatchingMeasurements(OpenShards open, List<ShardSource> shards, SeriesPredicate matching) {
         this.open = open;
         this.shards = shards;
-        this.matching = new SeriesPredicate.MeasurementMatches(GoRegex.compile(regex));
+        this.matching = matching;
     }
 
     /** By name. */

@@ -2,6 +2,7 @@ package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
@@ -14,6 +15,7 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
 import io.annealdb.query.plan.SelectCompiler;
+import io.annealdb.query.regex.GoRegex;
 import io.annealdb.query.rows.FoundMeasurement;
 import io.annealdb.query.rows.MeasurementRead;
 import java.util.ArrayList;
@@ -138,10 +140,18 @@ public final class SelectStart {
         List<SubquerySource> subqueries = new ArrayList<>();
         OpenShards shards = open(select);
         boolean noTime = select.minTime() > select.maxTime();
+        Optional<ListedMeasurements> listed =
+                noTime || statement.sources().size() == 1
+                        ? Optional.empty()
+                        : Optional.of(new ListedMeasurements(statement.sources(), shards, context));
         for (Source source : statement.sources()) {
             if (source instanceof Source.Measurement measurement) {
-                List<ShardSource> held = noTime ? List.of() : shards.of(measurement);
-                found.addAll(stored(measurement, held, shards, tags));
+                if (listed.isPresent() && measurement.name() != null) {
+                    listed.get().of(measurement).ifPresent(found::add);
+                } else {
+                    List<ShardSource> held = noTime ? List.of() : shards.of(measurement);
+                    found.addAll(stored(measurement, held, shards, tags));
+                }
             } else {
                 SelectStatement inner = ((Source.Subquery) source).select();
                 SelectPlan plan =
@@ -206,7 +216,9 @@ public final class SelectStart {
             OpenShards open,
             SortedSet<String> tags) {
         if (source.name() == null) {
-            return new MatchingMeasurements(open, shards, source.regex()).find(context);
+            SeriesPredicate matching =
+                    new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
+            return new MatchingMeasurements(open, shards, matching).find(context);
         }
         List<Map<String, Set<FieldType>>> held = new ArrayList<>(1);
         Consumer<Map<String, Set<FieldType>>> add =

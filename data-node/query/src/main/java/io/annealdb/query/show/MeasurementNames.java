@@ -3,6 +3,7 @@ package io.annealdb.query.show;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Lists;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
@@ -11,9 +12,13 @@ import io.annealdb.query.ast.Operator;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.plan.SeriesFilter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -31,6 +36,9 @@ final class MeasurementNames extends AbstractIterator<String> {
     private static final int NAMES_MAX = 1 << 17;
 
     private static final int GROWTH = 16;
+
+    /** So many comparisons fit into a predicate that nodes of earlier releases take. */
+    private static final int TERMS_AT_ONCE = 100;
 
     private final OpenShards open;
     private final List<SchemaReader.Place> places;
@@ -126,32 +134,71 @@ final class MeasurementNames extends AbstractIterator<String> {
         if (!binary.operator().logical()) {
             return compared(binary);
         }
+        if (binary.operator() == Operator.OR) {
+            return meetingAny(binary);
+        }
         NavigableSet<String> names = new TreeSet<>(meeting(binary.left()));
-        SortedSet<String> others = meeting(binary.right());
-        if (binary.operator() == Operator.AND) {
-            names.retainAll(others);
-        } else {
-            names.addAll(others);
+        names.retainAll(meeting(binary.right()));
+        return names;
+    }
+
+    /** The comparisons that pick by one series, as a list of hosts has them, are one question. */
+    private NavigableSet<String> meetingAny(Expr.Binary or) {
+        NavigableSet<String> names = new TreeSet<>();
+        List<SeriesPredicate> picking = new ArrayList<>();
+        Deque<Expr> terms = new ArrayDeque<>(List.of(or));
+        while (!terms.isEmpty()) {
+            Expr term = terms.pop();
+            if (term instanceof Expr.Paren paren) {
+                terms.push(paren.inner());
+            } else if (term instanceof Expr.Binary binary && binary.operator() == Operator.OR) {
+                terms.push(binary.right());
+                terms.push(binary.left());
+            } else if (term instanceof Expr.Binary binary
+                    && !binary.operator().logical()
+                    && !isNegated(binary)) {
+                picking.add(picking(binary));
+            } else {
+                names.addAll(meeting(term));
+            }
+        }
+        for (List<SeriesPredicate> some : Lists.partition(picking, TERMS_AT_ONCE)) {
+            names.addAll(withSeries(new SeriesPredicate.Any(some)));
         }
         return names;
     }
 
     private NavigableSet<String> compared(Expr.Binary binary) {
-        if (!(binary.left() instanceof Expr.VarRef tag) || tag.name().equals("_name")) {
-            return withSeries(series(binary));
-        }
-        SeriesPredicate tagged = new SeriesPredicate.Not(new SeriesPredicate.TagIs(tag.name(), ""));
-        Operator operator = binary.operator();
-        boolean negated = operator == Operator.NEQ || operator == Operator.NOT_MATCHES;
-        SeriesPredicate matching =
-                negated ? new SeriesPredicate.Not(series(binary)) : series(binary);
-        NavigableSet<String> names = withSeries(new SeriesPredicate.All(List.of(tagged, matching)));
-        if (!negated) {
+        NavigableSet<String> names = withSeries(picking(binary));
+        Optional<SeriesPredicate> tagged = tagged(binary);
+        if (tagged.isEmpty() || !isNegated(binary)) {
             return names;
         }
-        NavigableSet<String> others = new TreeSet<>(withSeries(tagged));
+        NavigableSet<String> others = new TreeSet<>(withSeries(tagged.get()));
         others.removeAll(names);
         return others;
+    }
+
+    /** The series by which a comparison picks measurements; a negated one of a tag, leaves out. */
+    private static SeriesPredicate picking(Expr.Binary binary) {
+        Optional<SeriesPredicate> tagged = tagged(binary);
+        if (tagged.isEmpty()) {
+            return series(binary);
+        }
+        SeriesPredicate matching =
+                isNegated(binary) ? new SeriesPredicate.Not(series(binary)) : series(binary);
+        return new SeriesPredicate.All(List.of(tagged.get(), matching));
+    }
+
+    /** The series that have the tag which is compared; empty if it is none. */
+    private static Optional<SeriesPredicate> tagged(Expr.Binary binary) {
+        return binary.left() instanceof Expr.VarRef tag && !tag.name().equals("_name")
+                ? Optional.of(new SeriesPredicate.Not(new SeriesPredicate.TagIs(tag.name(), "")))
+                : Optional.empty();
+    }
+
+    private static boolean isNegated(Expr.Binary binary) {
+        return binary.operator() == Operator.NEQ || binary.operator() == Operator.NOT_MATCHES;
     }
 
     private static SeriesPredicate series(Expr condition) {

@@ -14,6 +14,7 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
@@ -24,6 +25,7 @@ import io.annealdb.query.plan.Times;
 import io.annealdb.query.regex.GoRegex;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -325,18 +327,30 @@ final class SchemaReader implements AutoCloseable {
                 });
     }
 
-    /** All series of the sources. */
+    /** All series of the sources; those that are named in the same shards share a place. */
     private List<Place> places(List<Source.Measurement> sources) {
         if (sources.isEmpty()) {
             return List.of(new Place(new SeriesPredicate.Every(), shardsOf(database)));
         }
-        return sources.stream().map(source -> new Place(named(source), shardsOf(source))).toList();
-    }
-
-    private static SeriesPredicate named(Source.Measurement source) {
-        return source.name() != null
-                ? new SeriesPredicate.MeasurementIs(source.name())
-                : new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
+        Map<List<ShardSource>, Set<String>> names = new LinkedHashMap<>();
+        List<Place> places = new ArrayList<>();
+        for (Source.Measurement source : sources) {
+            List<ShardSource> shards = shardsOf(source);
+            if (source.name() != null) {
+                names.computeIfAbsent(shards, first -> new TreeSet<>()).add(source.name());
+            } else {
+                places.add(
+                        new Place(
+                                new SeriesPredicate.MeasurementMatches(
+                                        GoRegex.compile(source.regex())),
+                                shards));
+            }
+        }
+        names.forEach(
+                (shards, some) ->
+                        NamedMeasurements.predicates(some)
+                                .forEach(series -> places.add(new Place(series, shards))));
+        return places;
     }
 
     private List<ShardSource> shardsOf(Source.Measurement source) {

@@ -7,6 +7,7 @@ import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.QueryInfo;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
@@ -14,7 +15,10 @@ import io.annealdb.query.ast.ServerStatement;
 import io.annealdb.query.show.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,21 +35,30 @@ final class ClusterQueries {
     private final ClusterView cluster;
     private final Peers peers;
     private final PeerHealth health;
+    private final Executor helpers;
 
     ClusterQueries(
-            NodeId self, QueryRegistry own, ClusterView cluster, Peers peers, PeerHealth health) {
+            NodeId self,
+            QueryRegistry own,
+            ClusterView cluster,
+            Peers peers,
+            PeerHealth health,
+            Executor helpers) {
         this.self = self;
         this.own = own;
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;
+        this.helpers = helpers;
     }
 
     /** A node that does not answer is left out: whatever it runs, nobody can reach it. */
     QueryResult show() {
         List<Object[]> rows = new ArrayList<>();
-        for (DataNodeInfo node : cluster.image().dataNodes()) {
-            for (QueryInfo query : queriesOf(node.id())) {
+        List<DataNodeInfo> nodes = List.copyOf(cluster.image().dataNodes());
+        Iterator<List<QueryInfo>> running = queriesOf(nodes).iterator();
+        for (DataNodeInfo node : nodes) {
+            for (QueryInfo query : running.next()) {
                 rows.add(
                         new Object[] {
                             query.id(),
@@ -58,6 +71,17 @@ final class ClusterQueries {
             }
         }
         return QueryResult.of(List.of(ResultSeries.table(null, COLUMNS, rows)));
+    }
+
+    /** All are asked at once. */
+    private List<List<QueryInfo>> queriesOf(List<DataNodeInfo> nodes) {
+        List<Callable<List<QueryInfo>>> calls = new ArrayList<>();
+        nodes.forEach(node -> calls.add(() -> queriesOf(node.id())));
+        SharedWork<List<QueryInfo>> asked = new SharedWork<>(calls);
+        for (int helper = 1; helper < calls.size(); helper++) {
+            helpers.execute(asked::help);
+        }
+        return asked.finish();
     }
 
     private List<QueryInfo> queriesOf(NodeId node) {

@@ -100,7 +100,7 @@ public final class StatementExecutor implements Statements {
         this.continuous = new ContinuousQueryStatements(atMeta, cluster);
         this.subscriptions = new SubscriptionStatements(atMeta);
         this.accounts = new AccountStatements(atMeta, cluster, random);
-        this.queries = new ClusterQueries(self, running, cluster, peers, health);
+        this.queries = new ClusterQueries(self, running, cluster, peers, health, helpers);
         this.deletions = new PointDeletions(deletes);
         this.into = new SelectInto(points);
         this.settings = settings;

@@ -29,7 +29,9 @@ class ClusterQueriesTest {
         cluster = new TestCluster();
         own = registry(1);
         second = registry(2);
-        queries = new ClusterQueries(new NodeId(1), own, cluster, this::peer, cluster.health);
+        queries =
+                new ClusterQueries(
+                        new NodeId(1), own, cluster, this::peer, cluster.health, work -> {});
     }
 
     private QueryRegistry registry(int node) {

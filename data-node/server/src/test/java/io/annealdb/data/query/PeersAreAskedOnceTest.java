@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A short statement over many shards costs one exchange with each peer. */
@@ -86,6 +87,26 @@ class PeersAreAskedOnceTest {
                     .isEqualTo(20 - week);
             assertThat(cluster.exchanges).containsExactlyInAnyOrder(new NodeId(2), new NodeId(3));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SELECT sum(v) FROM m, n, o, p | 2",
+                "SELECT v FROM m, n, o, p | 2",
+                "SHOW FIELD KEYS FROM m, n, o, p | 1",
+                "SHOW TAG KEYS FROM m, n, o, p | 1",
+                "SHOW SERIES FROM m, n, o, p | 1",
+                "SHOW MEASUREMENTS WHERE host = 'm' OR (host =~ /n/ OR host = 'p') | 1"
+            })
+    void aListIsNotAskedForNameByName(String statement, int exchanges) throws Exception {
+        manyShards();
+        for (String name : List.of("m", "n", "p", "unlisted")) {
+            cluster.copies.values().forEach(copy -> copy.point(name + ",host=" + name, 5, 1));
+        }
+        assertThat(cluster.run(statement)).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(cluster.exchanges).filteredOn(new NodeId(2)::equals).hasSize(exchanges);
     }
 
     @Test

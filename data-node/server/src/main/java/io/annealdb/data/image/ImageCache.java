@@ -301,13 +301,13 @@ public final class ImageCache implements ClusterView, Closeable {
         asMetaSeesThem = living;
     }
 
-    /** Whether meta says that a node lives, and keeps hints for another. */
-    public boolean keepsHints(NodeId holder, NodeId forNode) {
+    /** For whom a node keeps hints, as meta says; for nobody if meta does not see it alive. */
+    public Set<NodeId> hintTargets(NodeId holder) {
         return asMetaSeesThem.stream()
-                .anyMatch(
-                        node ->
-                                node.getNodeId() == holder.value()
-                                        && node.getHintedList().contains(forNode.value()));
+                .filter(node -> node.getNodeId() == holder.value())
+                .flatMap(node -> node.getHintedList().stream())
+                .map(NodeId::new)
+                .collect(Collectors.toSet());
     }
 
     @Override

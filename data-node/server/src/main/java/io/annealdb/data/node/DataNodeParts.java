@@ -95,7 +95,7 @@ public final class DataNodeParts implements Closeable {
                 new PeerWatch(
                         self,
                         images::image,
-                        peer -> images.keepsHints(peer, self),
+                        images::hintTargets,
                         images::livingByMeta,
                         peers,
                         health,

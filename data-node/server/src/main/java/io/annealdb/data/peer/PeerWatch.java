@@ -1,5 +1,6 @@
 package io.annealdb.data.peer;
 
+import com.google.common.collect.Sets;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -68,7 +69,7 @@ public final class PeerWatch implements Closeable {
 
     private final NodeId self;
     private final Supplier<ClusterImage> image;
-    private final Predicate<NodeId> keepsHints;
+    private final Function<NodeId, Set<NodeId>> hintTargets;
     private final Supplier<Set<NodeId>> livingByMeta;
     private final Peers peers;
     private final PeerHealth health;
@@ -89,12 +90,12 @@ public final class PeerWatch implements Closeable {
     private Optional<Scheduler.Task> ticking = Optional.empty();
 
     /**
-     * @param keepsHints whether meta says that a peer lives, and keeps hints for this node
+     * @param hintTargets for whom a peer keeps hints, as meta says; none if meta sees it dead
      */
     public PeerWatch(
             NodeId self,
             Supplier<ClusterImage> image,
-            Predicate<NodeId> keepsHints,
+            Function<NodeId, Set<NodeId>> hintTargets,
             Supplier<Set<NodeId>> livingByMeta,
             Peers peers,
             PeerHealth health,
@@ -102,7 +103,7 @@ public final class PeerWatch implements Closeable {
             InstantSource clock) {
         this.self = self;
         this.image = image;
-        this.keepsHints = keepsHints;
+        this.hintTargets = hintTargets;
         this.livingByMeta = livingByMeta;
         this.peers = peers;
         this.health = health;
@@ -273,19 +274,23 @@ public final class PeerWatch implements Closeable {
         return unconfirmed;
     }
 
-    /**
-     * Not a peer with hints for this node while this node reaches no majority. For the majority an
-     * isolated peer is as a dead one: it must not make all their answers incomplete.
-     */
+    /** A peer that does not answer, unless a cut in the network keeps its hints from this node. */
     private boolean isGone(NodeId node, Asked state) {
         boolean longSilent =
                 state.silentSince != NEVER
                         && clock.millis() - state.silentSince > CONFIRMED_MAX.toMillis();
-        boolean cutOff =
-                longSilent
-                        && keepsHints.test(node)
-                        && !health.isInMajority(self, livingByMeta.get());
-        return !health.live(node) && !cutOff;
+        return !health.live(node) && !(longSilent && isCutOffFromHints(node));
+    }
+
+    /**
+     * For the majority a peer that reaches hardly anybody is as a dead one: it must not make all
+     * their answers incomplete.
+     */
+    private boolean isCutOffFromHints(NodeId holder) {
+        Set<NodeId> targets = hintTargets.apply(holder);
+        Set<NodeId> living = livingByMeta.get();
+        boolean isolated = 2 * Sets.intersection(targets, living).size() > living.size() - 1;
+        return targets.contains(self) && !(isolated && health.isInMajority(self, living));
     }
 
     @Override

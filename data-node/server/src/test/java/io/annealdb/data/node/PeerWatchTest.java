@@ -40,7 +40,7 @@ class PeerWatchTest {
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
-                        node -> false,
+                        node -> Set.of(),
                         Set::of,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
@@ -67,7 +67,7 @@ class PeerWatchTest {
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
-                        node -> false,
+                        node -> Set.of(),
                         Set::of,
                         PeerWatchTest::withoutHints,
                         new PeerHealth(new MetricRegistry()),
@@ -104,6 +104,15 @@ class PeerWatchTest {
     }
 
     @Test
+    void aNodeIsBehindAPeerThatReachesAllButIt() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        PeerWatch watch = cutOffFrom(cluster, Set.of(3), List.of(1, 2, 3), Set.of(new NodeId(1)));
+        cluster.time.pass(Duration.ofSeconds(20));
+        assertThat(watch.behind()).containsExactly(new NodeId(3));
+        watch.close();
+    }
+
+    @Test
     void inAnEvenSplitANodeIsBehind() throws Exception {
         OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
         PeerWatch watch = cutOffFrom(cluster, Set.of(2, 3), List.of(1, 3));
@@ -112,9 +121,17 @@ class PeerWatchTest {
         watch.close();
     }
 
-    /** That of node 1, while meta sees some nodes alive, and hints for it on node 3. */
+    /** That of node 1, while meta sees some nodes alive, and hints for the others on node 3. */
     private static PeerWatch cutOffFrom(
             OneThreadCluster cluster, Set<Integer> unreachable, List<Integer> living) {
+        return cutOffFrom(cluster, unreachable, living, Set.of(new NodeId(1), new NodeId(2)));
+    }
+
+    private static PeerWatch cutOffFrom(
+            OneThreadCluster cluster,
+            Set<Integer> unreachable,
+            List<Integer> living,
+            Set<NodeId> hintTargets) {
         ClusterImage image = cluster.node(1).images().image();
         Peers peers =
                 node -> {
@@ -127,7 +144,7 @@ class PeerWatchTest {
                 new PeerWatch(
                         new NodeId(1),
                         () -> image,
-                        new NodeId(3)::equals,
+                        node -> node.value() == 3 ? hintTargets : Set.of(),
                         () -> living.stream().map(NodeId::new).collect(Collectors.toSet()),
                         peers,
                         new PeerHealth(new MetricRegistry()),

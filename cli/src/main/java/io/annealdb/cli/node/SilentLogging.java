@@ -18,18 +18,20 @@ public final class SilentLogging extends ContextAwareBase implements Configurato
                     "net.openhft");
 
     /**
-     * Each speaks of a peer that is away many times a second. That it has gone, and that it is
-     * back, we say ourselves, once.
+     * Each speaks of a peer that is away many times a second, or with a stack trace of a call that
+     * its caller gave up. That it has gone, and that it is back, we say ourselves, once.
      */
     private static final List<String> ABOUT_PEERS =
             List.of(
                     "io.grpc.internal.ManagedChannelImpl",
+                    "io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler",
                     "io.scalecube",
                     "org.apache.ratis.grpc.GrpcUtil",
                     "org.apache.ratis.grpc.server.GrpcLogAppender",
                     "org.apache.ratis.grpc.server.GrpcServerProtocolService",
                     "org.apache.ratis.server.RaftServer$Division",
-                    "org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
+                    "org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl",
+                    "org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {

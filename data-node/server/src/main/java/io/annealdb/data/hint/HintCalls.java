@@ -48,8 +48,10 @@ final class HintCalls {
 
     /**
      * @param hints which together fit into memory when they are unpacked
+     * @param timeouts how many write timeouts their rows may take
      */
-    static List<Call> send(Peer peer, List<Hint> hints, Unreadable unreadable) throws IOException {
+    static List<Call> send(Peer peer, List<Hint> hints, int timeouts, Unreadable unreadable)
+            throws IOException {
         Map<Target, List<Hint>> rows = new LinkedHashMap<>();
         Map<ByteBuffer, Targets> deletes = new LinkedHashMap<>();
         for (Hint hint : hints) {
@@ -89,7 +91,8 @@ final class HintCalls {
                                                         to.shard,
                                                         to.databaseId,
                                                         encoded(together),
-                                                        to.ownerEpoch)))));
+                                                        to.ownerEpoch),
+                                                timeouts))));
         return calls;
     }
 

@@ -48,6 +48,9 @@ final class HintDelivery {
     /** Of refused hints that one turn writes again, on its way to those after them. */
     private static final long REQUEUED_BYTES_MAX = 64L << 20;
 
+    /** A node whose disk hangs keeps a delivery slot for so many write timeouts. */
+    private static final int TIMEOUTS_MAX = 32;
+
     enum State {
         IDLE,
         SENDING,
@@ -114,6 +117,13 @@ final class HintDelivery {
     private final LastingRefusals refusals; // one step's own
     private final List<Hint> refused = new ArrayList<>(); // of the batch; one step's own
     private long requeuedBytes; // of refused hints in this turn; one step's own
+
+    /**
+     * How many write timeouts a batch may take; doubles whenever one runs out, until the queue is
+     * empty. Else a batch that a slow link cannot carry in time is sent for ever. One step's own.
+     */
+    private int timeouts = 1;
+
     private State state = State.IDLE;
     private Optional<Scheduler.Task> pause = Optional.empty();
     private int failures;
@@ -310,7 +320,8 @@ final class HintDelivery {
             return;
         }
         Duration atRate = atRate(batch.bytes());
-        List<Call> calls = slots.alone(() -> HintCalls.send(peer.get(), hints, this::unreadable));
+        List<Call> calls =
+                slots.alone(() -> HintCalls.send(peer.get(), hints, timeouts, this::unreadable));
         CompletableFuture.allOf(calls.stream().map(Call::reply).toArray(CompletableFuture[]::new))
                 .whenComplete((none, failure) -> guarded(() -> ended(batch, calls, atRate)));
     }
@@ -419,6 +430,9 @@ final class HintDelivery {
 
     private void callFailed(Throwable failure) {
         if (PeerException.causeOf(failure) instanceof PeerException peerFailure) {
+            if (peerFailure.kind() == PeerException.Kind.TIMED_OUT) {
+                timeouts = Math.min(TIMEOUTS_MAX, 2 * timeouts);
+            }
             health.failed(peerFailure);
         }
         failed(PeerException.wordsOf(failure));
@@ -443,6 +457,7 @@ final class HintDelivery {
     private synchronized void emptied() {
         endTurn();
         failures = 0;
+        timeouts = 1;
         state = State.IDLE;
         if (queue.bytes() > 0) {
             appended();

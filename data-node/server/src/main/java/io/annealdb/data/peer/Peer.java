@@ -133,7 +133,12 @@ public interface Peer extends ShardReads {
     /** Fails with a {@link PeerException} at the latest at the write timeout. */
     CompletableFuture<ReplicaReply> write(ShardWrite write);
 
-    /** As {@link #write}. */
+    /** The same within a multiple of that timeout, for rows that no client waits for. */
+    default CompletableFuture<ReplicaReply> write(ShardWrite write, int timeouts) {
+        return write(write);
+    }
+
+    /** As {@link #write(ShardWrite)}. */
     CompletableFuture<ReplicaReply> delete(ShardDelete delete);
 
     /**

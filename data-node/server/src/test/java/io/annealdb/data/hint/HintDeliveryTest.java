@@ -189,6 +189,18 @@ class HintDeliveryTest {
     }
 
     @Test
+    void aBatchThatASlowLinkCannotCarryInTimeGetsMoreTime() throws Exception {
+        missed(10);
+        peers.storing(3).slowedTo(5);
+        for (int second = 0; second < 60; second++) {
+            time.pass(Duration.ofSeconds(1));
+            health.answered(NODE); // small calls get through
+        }
+        assertThat(queue.bytes()).isZero();
+        assertThat(sent()).hasSize(1);
+    }
+
+    @Test
     void whateverIsThrownTheHintsAreTriedAgain() throws Exception {
         missed(10);
         int[] calls = {0};

@@ -53,6 +53,13 @@ public final class ScriptedPeers implements Peers {
 
     private final Map<NodeId, Function<Call, ReplicaReply>> rules = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
+    private int timeoutsAWrite = 1;
+
+    /** A write takes as long as so many write timeouts. */
+    public ScriptedPeers slowedTo(int timeouts) {
+        timeoutsAWrite = timeouts;
+        return this;
+    }
 
     public ScriptedPeers answering(int node, Function<Call, ReplicaReply> rule) {
         rules.put(new NodeId(node), rule);
@@ -118,6 +125,14 @@ public final class ScriptedPeers implements Peers {
         @Override
         public CompletableFuture<ReplicaReply> write(ShardWrite write) {
             return called(new Call(node, write, null, new CompletableFuture<>()));
+        }
+
+        @Override
+        public CompletableFuture<ReplicaReply> write(ShardWrite write, int timeouts) {
+            return timeouts >= timeoutsAWrite
+                    ? write(write)
+                    : CompletableFuture.failedFuture(
+                            new PeerException(node, Kind.TIMED_OUT, "no answer in time"));
         }
 
         @Override

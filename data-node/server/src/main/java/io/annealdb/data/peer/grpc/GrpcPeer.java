@@ -39,6 +39,7 @@ import io.annealdb.proto.ShortCallsRequest;
 import io.annealdb.proto.ShortQuestion;
 import io.annealdb.proto.WhisperProto;
 import io.annealdb.proto.WriteReply;
+import io.annealdb.proto.WriteRequest;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
 import io.annealdb.repair.compare.PushSession;
@@ -183,6 +184,18 @@ final class GrpcPeer implements Peer {
     public CompletableFuture<ReplicaReply> write(ShardWrite write) {
         return shortWrites.write(
                 WriteMessages.encode(write), request -> soon(stub -> stub.write(request)));
+    }
+
+    @Override
+    public CompletableFuture<ReplicaReply> write(ShardWrite write, int timeouts) {
+        if (timeouts == 1) {
+            return write(write);
+        }
+        WriteRequest request = WriteMessages.encode(write);
+        return soon(
+                writeTimeout.multipliedBy(timeouts),
+                stub -> stub.write(request),
+                WriteMessages::decode);
     }
 
     @Override

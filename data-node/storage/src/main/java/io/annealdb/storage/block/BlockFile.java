@@ -12,22 +12,16 @@ import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
 import io.annealdb.storage.merge.StampTable;
 import java.io.EOFException;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An open block file:
@@ -40,15 +34,7 @@ import org.slf4j.LoggerFactory;
  * wanted, when the last pin goes. Readable by any thread.
  */
 public final class BlockFile extends PinnedFile {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockFile.class);
-
-    /** Of the keys of all series, unpacked: with more a start does not read them. */
-    private static final int KEYS_BYTES_MAX = 1 << 18;
-
-    /** With more it is written down where the series lie: see {@link IndexFile}. */
-    private static final int UNINDEXED_BYTES_MAX = 1 << 20;
-
-    /** Told what happens to a file. */
+    /** Notified of what happens to a file. */
     public interface Observer {
         /** For a file that no shard names: whoever reads damage gets the exception, no more. */
         Observer NONE =
@@ -69,10 +55,8 @@ public final class BlockFile extends PinnedFile {
         default void unindexed(BlockFile file) {}
     }
 
-    // Of the heap, for an open file and for what its index has of each series and block.
+    /** Of the heap, without its index. */
     private static final long OPEN_BYTES = 4 << 10;
-    private static final long SERIES_BYTES = 100;
-    private static final long BLOCK_BYTES = 16;
 
     private final Directory directory;
     private final Directory.ReadFile file;
@@ -80,19 +64,11 @@ public final class BlockFile extends PinnedFile {
     private final Observer observer;
     private final Sections.Place[] sections;
     private final FileSummary summary;
-    private final SeriesNumbering numbering; // null if the index was read at once
-    private final Shape[] shapes;
+    private final LazyIndex index;
 
     /** The section as it is stored: decoded it would take many times as much, in each open file. */
     private final Sections.Packed measurements;
 
-    /** Where the blocks lie; null until somebody asks, in a file of very many series. */
-    private volatile BlockIndex index;
-
-    /** What {@link #index} will say of its series, if that is known before; else null. */
-    private volatile RoaringBitmap assumedIds;
-
-    private final Lock loading = new ReentrantLock();
     private Reference<StampTable> stamps; // null until somebody asks
 
     private volatile FileStatistics statistics; // null until somebody asks
@@ -114,65 +90,26 @@ public final class BlockFile extends PinnedFile {
         this.observer = observer;
         this.sections = ends.places();
         this.summary = ends.summary();
-        if (whole || sections[Sections.SERIES].rawBytes() <= KEYS_BYTES_MAX) {
-            this.numbering = null;
-            index = readIndex(numbering);
-            shapes = index.shapes;
-        } else {
-            this.numbering = numbering;
-            shapes = BlockIndex.shapes(section(Sections.INDEX));
-        }
+        this.index = new LazyIndex(this, numbering, whole);
         this.measurements = section(Sections.MEASUREMENTS);
         forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
     }
 
-    private BlockIndex readIndex(SeriesNumbering numbers) throws IOException {
-        return new BlockIndex(
-                section(Sections.SERIES),
-                section(Sections.INDEX),
-                sections[Sections.SERIES].offset(),
-                numbers);
-    }
-
     BlockIndex index() {
-        BlockIndex known = index;
-        return known == null ? load() : known;
+        return index.get();
     }
 
     /** Finds out where its blocks lie, unless another thread does: of many series it takes long. */
     public void loadUnlessBusy() {
-        if (index == null && loading.tryLock()) {
-            try {
-                load();
-            } finally {
-                loading.unlock();
-            }
-        }
+        index.loadUnlessBusy();
     }
 
-    private BlockIndex load() {
-        loading.lock();
-        try {
-            if (index == null) {
-                index = writtenIndex();
-            }
-            if (index == null) {
-                try {
-                    index = readIndex(numbering);
-                    noteUnindexed();
-                } catch (MalformedException | IllegalArgumentException | EOFException e) {
-                    throw damaged(e.getMessage());
-                } catch (IOException e) {
-                    throw new UncheckedIOException(path() + " cannot be read", e);
-                }
-            }
-            return index;
-        } finally {
-            loading.unlock();
-        }
+    Directory directory() {
+        return directory;
     }
 
-    private IndexFile.Identity identity() {
+    /** What its side files name it by. */
+    IndexFile.Identity identity() {
         ByteWriter places = new ByteWriter(Sections.COUNT * Sections.ENTRY_BYTES);
         for (Sections.Place place : sections) {
             place.write(places);
@@ -180,30 +117,8 @@ public final class BlockFile extends PinnedFile {
         return new IndexFile.Identity(bytes, Sections.crc(places.toBytes()));
     }
 
-    private boolean isIndexed() {
-        return sections[Sections.SERIES].rawBytes() > UNINDEXED_BYTES_MAX;
-    }
-
-    /** As {@link #writeIndex} left it; null if it cannot be used. */
-    private BlockIndex writtenIndex() {
-        if (!isIndexed()) {
-            return null;
-        }
-        String from = IndexFile.path(path());
-        try {
-            return IndexFile.read(directory, from, identity(), numbering, shapes);
-        } catch (NoSuchFileException | FileNotFoundException e) {
-            return null; // an older release wrote the file, or another node, or nobody had the time
-        } catch (IOException | MalformedException | IllegalArgumentException e) {
-            LOG.info("{} is written anew: {}", from, e.getMessage());
-            return null;
-        }
-    }
-
-    private void noteUnindexed() {
-        if (isIndexed()) {
-            observer.unindexed(this);
-        }
+    void noteUnindexed() {
+        observer.unindexed(this);
     }
 
     /**
@@ -214,20 +129,7 @@ public final class BlockFile extends PinnedFile {
     public void writeIndex(SeriesNumbering numbers) throws IOException {
         if (pinUnlessClosed()) {
             try {
-                long meaning = numbers.store(ids());
-                if (meaning != 0) {
-                    IndexFile.write(
-                            directory,
-                            IndexFile.path(path()),
-                            identity(),
-                            meaning,
-                            index(),
-                            read(
-                                    Sections.STATISTICS,
-                                    section ->
-                                            BlockStatistics.starts(
-                                                    index(), 0, blockCount(), section)));
-                }
+                index.write(numbers);
             } finally {
                 unpin();
             }
@@ -237,11 +139,8 @@ public final class BlockFile extends PinnedFile {
     /** Writes down what spares a comparison reading all series; no loss if the disk refuses. */
     public void writeSubcells(FileSubcells subcells) {
         if (pinUnlessClosed()) {
-            String to = SideFiles.path(path(), SubcellFile.SUFFIX);
             try {
-                SubcellFile.write(directory, to, identity(), subcells);
-            } catch (IOException e) {
-                LOG.info("{} is written when a comparison asks for it: {}", to, e.getMessage());
+                SubcellFile.writeBeside(this, subcells);
             } finally {
                 unpin();
             }
@@ -250,20 +149,12 @@ public final class BlockFile extends PinnedFile {
 
     /** As {@link #writeSubcells} left them; empty if there are none that can be used. */
     public Optional<FileSubcells> subcells() {
-        String from = SideFiles.path(path(), SubcellFile.SUFFIX);
-        try {
-            return Optional.of(SubcellFile.read(directory, from, identity()));
-        } catch (NoSuchFileException | FileNotFoundException e) {
-            return Optional.empty(); // an older release wrote the file, or another node
-        } catch (IOException | MalformedException | IllegalArgumentException e) {
-            LOG.info("{} is written anew: {}", from, e.getMessage());
-            return Optional.empty();
-        }
+        return SubcellFile.readBeside(this);
     }
 
     /** Whether it is known where the blocks of each series lie. */
     public boolean isLoaded() {
-        return index != null;
+        return index.isLoaded();
     }
 
     /**
@@ -322,7 +213,7 @@ public final class BlockFile extends PinnedFile {
     public static BlockFile openWritten(
             Directory directory, String path, Observer observer, int[] ids) throws IOException {
         BlockFile file = open(directory, path, observer, (count, keys) -> ids, true);
-        file.noteUnindexed();
+        file.index.noteIfUnwritten();
         return file;
     }
 
@@ -347,7 +238,7 @@ public final class BlockFile extends PinnedFile {
         }
     }
 
-    private Sections.Packed section(int number) throws IOException {
+    Sections.Packed section(int number) throws IOException {
         return sections[number].read(file, bytes);
     }
 
@@ -390,8 +281,7 @@ public final class BlockFile extends PinnedFile {
 
     /** Numbers of the series that have a block here; shared, not to be changed. */
     public RoaringBitmap ids() {
-        RoaringBitmap assumed = assumedIds;
-        return index == null && assumed != null ? assumed : index().numbers;
+        return index.ids();
     }
 
     /**
@@ -400,24 +290,22 @@ public final class BlockFile extends PinnedFile {
      * @param ids as this process had them when the file was last open
      */
     public void assumeIds(RoaringBitmap ids) {
-        if (!isLoaded()) {
-            assumedIds = ids;
-        }
+        index.assumeIds(ids);
     }
 
     /** Whether {@link #ids} answers without reading. */
     public boolean knowsIds() {
-        return isLoaded() || assumedIds != null;
+        return index.knowsIds();
     }
 
     /** Gives each measurement with each of its shapes; decoded for each call. */
     public void forEachShape(BiConsumer<String, Shape> visitor) {
-        BlockIndex.forEachShape(measurements, shapes, visitor);
+        BlockIndex.forEachShape(measurements, index.shapes(), visitor);
     }
 
     /** Of its widest shape. */
     int fieldsMax() {
-        return Arrays.stream(shapes).mapToInt(Shape::size).max().orElse(0);
+        return Arrays.stream(index.shapes()).mapToInt(Shape::size).max().orElse(0);
     }
 
     /** The sums of the file's own values. */
@@ -442,11 +330,7 @@ public final class BlockFile extends PinnedFile {
 
     /** About, with the fields of a measurement for each series; reads nothing. */
     public long heapBytes() {
-        BlockIndex known = index;
-        return OPEN_BYTES
-                + (known == null
-                        ? 0
-                        : SERIES_BYTES * known.seriesCount() + BLOCK_BYTES * known.blockCount());
+        return OPEN_BYTES + index.heapBytes();
     }
 
     /** How many blocks of a series reach into a range of time, both ends included. */
@@ -488,7 +372,7 @@ public final class BlockFile extends PinnedFile {
         return place < 0 ? -1 : index().firstBlockAt(place);
     }
 
-    /** Behind the last block of a series that the file has. */
+    /** After the last block of a series that the file has. */
     public int endBlock(int id) {
         return index().firstBlockAt(place(id) + 1);
     }
@@ -520,7 +404,6 @@ public final class BlockFile extends PinnedFile {
     }
 
     FileStatistics statistics() {
-
         FileStatistics known = statistics;
         return known == null ? openStatistics(index()) : known;
     }

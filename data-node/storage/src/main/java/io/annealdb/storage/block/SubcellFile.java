@@ -9,18 +9,25 @@ import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.log.RecordScan;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@link FileSubcells} on disk, beside their block file. Like its {@link IndexFile} it says nothing
- * that the block file does not, and nobody syncs it: one that is gone, cut short or of another file
- * is made anew.
+ * that the block file does not, and nobody fsyncs it: one that is gone, cut short or of another
+ * file is made anew.
  *
  * <pre>
  *   record 1: which block file, how many series, bits │ records 2: prefixes │ records 3: sums
  * </pre>
  */
 final class SubcellFile {
+    private static final Logger LOG = LoggerFactory.getLogger(SubcellFile.class);
+
     static final String SUFFIX = ".subcells";
 
     static final LogFormat FORMAT = new LogFormat("ANBC", 1);
@@ -33,6 +40,29 @@ final class SubcellFile {
     private static final int SUMS_MAX = 1 << 15;
 
     private SubcellFile() {}
+
+    /** No loss if the disk refuses. */
+    static void writeBeside(BlockFile file, FileSubcells subcells) {
+        String to = SideFiles.path(file.path(), SUFFIX);
+        try {
+            write(file.directory(), to, file.identity(), subcells);
+        } catch (IOException e) {
+            LOG.info("{} is written when a comparison asks for it: {}", to, e.getMessage());
+        }
+    }
+
+    /** Empty if there are none that can be used. */
+    static Optional<FileSubcells> readBeside(BlockFile file) {
+        String from = SideFiles.path(file.path(), SUFFIX);
+        try {
+            return Optional.of(read(file.directory(), from, file.identity()));
+        } catch (NoSuchFileException | FileNotFoundException e) {
+            return Optional.empty(); // an older release wrote the file, or another node
+        } catch (IOException | MalformedException | IllegalArgumentException e) {
+            LOG.info("{} is written anew: {}", from, e.getMessage());
+            return Optional.empty();
+        }
+    }
 
     static void write(
             Directory directory, String path, IndexFile.Identity of, FileSubcells subcells)

@@ -149,6 +149,17 @@ public final class ByteReader {
         return SeriesKey.ofCanonical(bytes, at - length, at);
     }
 
+    /** Passes over the key of a series if it is that one; else reads nothing. */
+    public boolean skipSeries(SeriesKey expected) {
+        int before = at;
+        int length = readCount(remaining(), "bytes of a series key");
+        need(length);
+        byte[] key = expected.bytes();
+        boolean same = Arrays.equals(bytes, at, at + length, key, 0, key.length);
+        at = same ? at + length : before;
+        return same;
+    }
+
     public String readText() {
         int length = readCount(remaining(), "bytes of text");
         need(length);

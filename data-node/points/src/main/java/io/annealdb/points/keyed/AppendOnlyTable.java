@@ -59,17 +59,23 @@ public final class AppendOnlyTable<E> {
      * @param wanted null for any
      */
     public E find(int hash, Predicate<E> wanted) {
+        int index = indexOf(hash, wanted);
+        return index < 0 ? null : element(index);
+    }
+
+    /** As {@link #find}: its place in the order of arrival, -1 if there is none. */
+    public int indexOf(int hash, Predicate<E> wanted) {
         long[] table = slots;
         int mask = table.length - 1;
         for (int at = hash & mask; ; at = at + 1 & mask) {
             long slot = (long) SLOTS.getAcquire(table, at);
             if (slot == FREE) {
-                return null;
+                return -1;
             }
             if ((int) (slot >>> Integer.SIZE) == hash) {
-                E element = element((int) slot - 1);
-                if (wanted == null || wanted.test(element)) {
-                    return element;
+                int index = (int) slot - 1;
+                if (wanted == null || wanted.test(element(index))) {
+                    return index;
                 }
             }
         }

@@ -6,11 +6,13 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -227,19 +229,44 @@ public final class RowCache {
     /** What the cache holds of a series, begun if it holds nothing. */
     public CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
         CachedSeries known = held(key);
-        if (known == null) {
-            known = new CachedSeries(key, idOf.applyAsInt(key));
-            series.reserve(); // first: if the heap refuses, it is in neither table
-            byId.add(hashOf(known.id()), known);
-            series.add(key.hashCode(), known);
-            keyBytes += key.bytes().length;
-            highestId = Math.max(highestId, known.id());
-            if (known.id() > highestIdBefore) {
-                newSeries++;
-                longKeyBytes += Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
-            }
+        return known == null ? add(key, idOf) : known;
+    }
+
+    private CachedSeries add(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
+        CachedSeries known = new CachedSeries(key, idOf.applyAsInt(key));
+        series.reserve(); // first: if the heap refuses, it is in neither table
+        byId.add(hashOf(known.id()), known);
+        series.add(key.hashCode(), known);
+        keyBytes += key.bytes().length;
+        highestId = Math.max(highestId, known.id());
+        if (known.id() > highestIdBefore) {
+            newSeries++;
+            longKeyBytes += Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
         }
         return known;
+    }
+
+    /**
+     * As {@link #series}, for keys in a log. Agents send their series in the same order each time,
+     * so the one that first came after the last is tried before any key is hashed. For one thread.
+     */
+    public Function<ByteReader, CachedSeries> seriesReader(ToIntFunction<SeriesKey> idOf) {
+        return new Function<>() {
+            private int next;
+
+            @Override
+            public CachedSeries apply(ByteReader in) {
+                if (next >= series.size() || !in.skipSeries(series.get(next).key())) {
+                    SeriesKey key = in.readSeries();
+                    next = series.indexOf(key.hashCode(), other -> other.key().equals(key));
+                    if (next < 0) {
+                        next = series.size();
+                        add(key, idOf);
+                    }
+                }
+                return series.get(next++);
+            }
+        };
     }
 
     /** With the cache's numbers for strings. */

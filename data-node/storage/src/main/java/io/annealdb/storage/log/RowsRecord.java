@@ -52,7 +52,7 @@ public final class RowsRecord {
 
     /** Reads the records of one segment, for one who wants their rows alone. */
     public static Reader<SeriesKey> reader() {
-        return new Reader<>(key -> key, key -> key);
+        return new Reader<>(ByteReader::readSeries, key -> key);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class RowsRecord {
     public static final class Reader<S> {
         private static final int PAGE = 1 << 8;
 
-        private final Function<SeriesKey, S> seriesOf;
+        private final Function<ByteReader, S> seriesOf;
         private final Function<S, SeriesKey> keyOf;
 
         /** By their numbers, which mostly follow one another. */
@@ -74,9 +74,9 @@ public final class RowsRecord {
         private List<S> page;
 
         /**
-         * @param seriesOf asked where a record has a key, not for each record of its series
+         * @param seriesOf reads a key; asked for the first record of a series, not for each
          */
-        public Reader(Function<SeriesKey, S> seriesOf, Function<S, SeriesKey> keyOf) {
+        public Reader(Function<ByteReader, S> seriesOf, Function<S, SeriesKey> keyOf) {
             this.seriesOf = seriesOf;
             this.keyOf = keyOf;
         }
@@ -124,10 +124,12 @@ public final class RowsRecord {
                                 first -> new ArrayList<>(Collections.nCopies(PAGE, null)));
             }
             int at = (int) (number % PAGE);
-            if (SeriesNames.tellsKey(name)) {
-                page.set(at, seriesOf.apply(in.readSeries()));
-            }
             S series = page.get(at);
+            if (SeriesNames.tellsKey(name)
+                    && (series == null || !in.skipSeries(keyOf.apply(series)))) {
+                series = seriesOf.apply(in);
+                page.set(at, series);
+            }
             if (series == null) {
                 throw new MalformedException("the key of a series was in bad records");
             }

@@ -1,7 +1,6 @@
 package io.annealdb.storage.shard;
 
 import io.annealdb.points.Rows;
-import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
@@ -12,7 +11,6 @@ import io.annealdb.storage.shard.state.BatchMeasurements;
 import io.annealdb.storage.shard.state.FieldTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.function.ToIntFunction;
 
 /**
  * Puts the records of a shard's log into its cache, each as soon as it is read: so a start needs no
@@ -34,8 +32,7 @@ final class LogReplay implements RecordScan.Visitor {
         this.cache = cache;
         this.types = types;
         this.damage = damage;
-        ToIntFunction<SeriesKey> idOf = index::idOf;
-        this.records = new RowsRecord.Reader<>(key -> cache.series(key, idOf), CachedSeries::key);
+        this.records = new RowsRecord.Reader<>(cache.seriesReader(index::idOf), CachedSeries::key);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
+import io.annealdb.repair.owner.PendingAnswer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -152,7 +153,9 @@ public final class AntiEntropy {
         }
         Map<ShardId, Map<NodeId, OwnerRoot>> roots = new HashMap<>();
         long at = recentlyClosed(settings);
-        asked.forEach((owner, of) -> ask(owner, of, at, roots));
+        SortedMap<NodeId, PendingAnswer<OwnerRoots>> pending = new TreeMap<>();
+        asked.forEach((owner, of) -> pending.put(owner, cluster.askRoots(owner, of, at)));
+        pending.forEach((owner, call) -> receive(owner, call, roots));
         Instant now = clock.instant();
         for (ShardFacts each : shards) {
             Look look = Look.of(now, at, roots.getOrDefault(each.shard(), Map.of()));
@@ -188,13 +191,12 @@ public final class AntiEntropy {
         return reached.isAfter(since) || closedChanged.isAfter(since) ? at : 0;
     }
 
-    private void ask(
+    private void receive(
             NodeId owner,
-            List<ShardId> shards,
-            long at,
+            PendingAnswer<OwnerRoots> call,
             Map<ShardId, Map<NodeId, OwnerRoot>> roots) {
         try {
-            OwnerRoots answer = cluster.roots(owner, shards, at);
+            OwnerRoots answer = call.receive();
             silent.remove(owner);
             counts.called(answer.messageBytes());
             answer.byShard()

@@ -12,6 +12,11 @@ public interface Owners {
     /** Roots of several shards of one owner, an entry for each. */
     OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException;
 
+    /** The same without waiting, where the call goes over a network. */
+    default PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
+        return () -> roots(owner, question);
+    }
+
     /**
      * Runs a hop at its source.
      *
@@ -45,4 +50,12 @@ public interface Owners {
             throws OwnerUnavailableException, HopFailedException;
 
     void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException;
+
+    /** The same without waiting, where the call goes over a network. */
+    default PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended) {
+        return () -> {
+            ringEnded(owner, ended);
+            return null;
+        };
+    }
 }

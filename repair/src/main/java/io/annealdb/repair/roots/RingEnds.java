@@ -4,6 +4,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Instant;
@@ -53,20 +54,24 @@ public final class RingEnds {
      *
      * @param whole owners that may be read again
      * @param debtsPaidBefore if all owners were equal
-     * @return those of the whole ones that have not said that they heard it
+     * @return those of the whole ones that have not confirmed it
      */
     public Set<NodeId> ended(
             ShardId shard, Gathering last, Set<NodeId> whole, Optional<Instant> debtsPaidBefore) {
-        Set<NodeId> untold = new TreeSet<>();
+        Set<NodeId> unconfirmed = new TreeSet<>();
         for (NodeId owner : last.live()) {
-            boolean heard =
-                    tell(owner, lossOf(shard, owner, last), whole.contains(owner), debtsPaidBefore);
-            if (!heard && whole.contains(owner)) {
-                untold.add(owner);
+            boolean notified =
+                    notify(
+                            owner,
+                            lossOf(shard, owner, last),
+                            whole.contains(owner),
+                            debtsPaidBefore);
+            if (!notified && whole.contains(owner)) {
+                unconfirmed.add(owner);
             }
         }
         liftElsewhere(shard, Set.copyOf(last.live()));
-        return untold;
+        return unconfirmed;
     }
 
     /** All owners of some shards were equal and whole at once: a message an owner. */
@@ -81,7 +86,10 @@ public final class RingEnds {
                                                 byOwner.computeIfAbsent(
                                                                 owner, id -> new TreeMap<>())
                                                         .putAll(lossOf(shard, owner, gathering))));
-        byOwner.forEach((owner, shards) -> tell(owner, shards, true, debtsPaidBefore));
+        SortedMap<NodeId, PendingAnswer<Void>> sent = new TreeMap<>();
+        byOwner.forEach(
+                (owner, shards) -> sent.put(owner, send(owner, shards, true, debtsPaidBefore)));
+        sent.forEach(this::isNotified);
         equal.keySet().forEach(fences::remove);
     }
 
@@ -94,11 +102,11 @@ public final class RingEnds {
         liftElsewhere(shard, Set.of());
     }
 
-    private void liftElsewhere(ShardId shard, Set<NodeId> told) {
+    private void liftElsewhere(ShardId shard, Set<NodeId> notified) {
         Set<NodeId> fenced = fences.remove(shard);
         if (fenced != null) {
             fenced.stream()
-                    .filter(owner -> !told.contains(owner))
+                    .filter(owner -> !notified.contains(owner))
                     .forEach(owner -> lift(owner, List.of(shard)));
         }
     }
@@ -129,17 +137,28 @@ public final class RingEnds {
     private boolean lift(NodeId owner, List<ShardId> shards) {
         SortedMap<ShardId, Integer> whateverWasLost = new TreeMap<>();
         shards.forEach(shard -> whateverWasLost.put(shard, 0));
-        return tell(owner, whateverWasLost, false, Optional.empty());
+        return notify(owner, whateverWasLost, false, Optional.empty());
     }
 
-    private boolean tell(
+    private boolean notify(
             NodeId owner,
             SortedMap<ShardId, Integer> shards,
             boolean whole,
             Optional<Instant> debtsPaidBefore) {
-        RingEnded ended = new RingEnded(repairId, shards, whole, debtsPaidBefore);
+        return isNotified(owner, send(owner, shards, whole, debtsPaidBefore));
+    }
+
+    private PendingAnswer<Void> send(
+            NodeId owner,
+            SortedMap<ShardId, Integer> shards,
+            boolean whole,
+            Optional<Instant> debtsPaidBefore) {
+        return owners.sendRingEnded(owner, new RingEnded(repairId, shards, whole, debtsPaidBefore));
+    }
+
+    private boolean isNotified(NodeId owner, PendingAnswer<Void> answer) {
         try {
-            owners.ringEnded(owner, ended);
+            answer.receive();
             return true;
         } catch (OwnerUnavailableException e) {
             // It has what the ring brought it. One warning for all shards of the job.

@@ -7,6 +7,7 @@ import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ public final class RootGatherer {
     private final Set<NodeId> away = new HashSet<>();
 
     /**
-     * @param ends hears of each fence that is set
+     * @param ends is notified of each fence that is set
      */
     public RootGatherer(
             Owners owners, RingEnds ends, Sleeper sleeper, Duration pause, long bytesBefore) {
@@ -52,7 +53,7 @@ public final class RootGatherer {
         return bytes;
     }
 
-    /** Roots of several shards, a call an owner. */
+    /** Roots of several shards, a call an owner, all at once. */
     public Map<ShardId, Gathering> gather(GatherOrder order) throws InterruptedException {
         SortedMap<NodeId, RootsQuestion> asked = order.questions();
         Map<NodeId, OwnerRoots> answers = ask(asked);
@@ -83,11 +84,13 @@ public final class RootGatherer {
     }
 
     private Map<NodeId, OwnerRoots> ask(Map<NodeId, RootsQuestion> asked) {
+        Map<NodeId, PendingAnswer<OwnerRoots>> pending = new HashMap<>();
+        asked.forEach((owner, question) -> pending.put(owner, owners.askRoots(owner, question)));
         Map<NodeId, OwnerRoots> answers = new HashMap<>();
         asked.forEach(
                 (owner, question) -> {
                     try {
-                        OwnerRoots answer = owners.roots(owner, question);
+                        OwnerRoots answer = pending.get(owner).receive();
                         bytes += answer.messageBytes();
                         answers.put(owner, answer);
                     } catch (OwnerUnavailableException e) {

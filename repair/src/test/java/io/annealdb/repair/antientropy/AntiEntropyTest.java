@@ -13,6 +13,7 @@ import io.annealdb.repair.job.ShardCertificate;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.Settling;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -64,6 +65,8 @@ class AntiEntropyTest {
         private long ownerEpoch = 1;
         private int calls;
         private int mostShardsInACall;
+        private int callsUnderWay;
+        private int mostCallsUnderWay;
         private Instant now = Instant.parse("2026-11-24T08:00:00Z");
 
         /** A shard that its owners hold alike, certified unless said otherwise. */
@@ -94,6 +97,15 @@ class AntiEntropyTest {
             for (int owner : owners) {
                 copies.get(shard).get(new NodeId(owner)).add(value);
             }
+        }
+
+        @Override
+        public PendingAnswer<OwnerRoots> askRoots(NodeId owner, List<ShardId> shards, long at) {
+            mostCallsUnderWay = Math.max(mostCallsUnderWay, ++callsUnderWay);
+            return () -> {
+                callsUnderWay--;
+                return roots(owner, shards, at);
+            };
         }
 
         private void jobsEnd() {
@@ -221,6 +233,13 @@ class AntiEntropyTest {
         pass(61);
         assertThat(cluster.stood).hasSize(130);
         assertThat(cluster.started).isEmpty();
+    }
+
+    @Test
+    void allOwnersAreAskedBeforeAnyIsWaitedFor() throws Exception {
+        cluster.shard(1);
+        pass(61);
+        assertThat(cluster.mostCallsUnderWay).isEqualTo(OWNERS.size());
     }
 
     @Test

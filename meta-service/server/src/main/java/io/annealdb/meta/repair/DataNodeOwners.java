@@ -26,6 +26,7 @@ import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.ResetReport;
 import io.annealdb.repair.owner.ResetTask;
 import io.annealdb.repair.owner.RingEnded;
@@ -39,10 +40,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The coordinator's calls to data nodes, over gRPC. */
@@ -78,9 +81,51 @@ final class DataNodeOwners implements Owners {
 
     @Override
     public OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException {
+        return askRoots(owner, question).receive();
+    }
+
+    @Override
+    public PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
         RootsRequest request = RootsCodec.encode(question);
+        PendingAnswer<RootsReply> reply =
+                send(owner, ROOTS_MILLIS_MAX, stub -> stub.roots(request));
+        return () -> decode(owner, question, request, reply.receive());
+    }
+
+    private <A> PendingAnswer<A> send(
+            NodeId owner,
+            long usualMillis,
+            Function<DataNodeGrpc.DataNodeFutureStub, Future<A>> call) {
         try {
-            RootsReply reply = stubUnlessDead(owner, ROOTS_MILLIS_MAX).roots(request);
+            long millis = deadlineUnlessDead(owner, usualMillis);
+            Future<A> sent =
+                    call.apply(
+                            DataNodeGrpc.newFutureStub(channelTo(owner))
+                                    .withDeadlineAfter(millis, TimeUnit.MILLISECONDS));
+            return () -> await(owner, sent);
+        } catch (OwnerUnavailableException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    private <A> A await(NodeId owner, Future<A> call) throws OwnerUnavailableException {
+        try {
+            return call.get();
+        } catch (ExecutionException e) {
+            throw away(owner, Status.fromThrowable(e.getCause()), e.getCause());
+        } catch (InterruptedException e) {
+            call.cancel(true);
+            Thread.currentThread().interrupt();
+            throw away(owner, Status.CANCELLED, e);
+        }
+    }
+
+    private OwnerRoots decode(
+            NodeId owner, RootsQuestion question, RootsRequest request, RootsReply reply)
+            throws OwnerUnavailableException {
+        try {
             OwnerRoots roots = RootsCodec.decode(owner, request, reply);
             for (RootsQuestion.Asked asked : question.shards()) {
                 if (!roots.byShard().containsKey(asked.shard())) {
@@ -89,8 +134,6 @@ final class DataNodeOwners implements Owners {
                 }
             }
             return roots;
-        } catch (StatusRuntimeException e) {
-            throw away(owner, e.getStatus(), e);
         } catch (MalformedException e) {
             throw new OwnerUnavailableException(
                     owner, nameOf(owner) + " sent a root that cannot be read", e);
@@ -306,14 +349,30 @@ final class DataNodeOwners implements Owners {
 
     @Override
     public void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
-        try {
-            stubUnlessDead(owner, RING_ENDED_MILLIS_MAX).ringEnded(OrderCodec.encode(ended));
-        } catch (StatusRuntimeException e) {
-            throw away(owner, e.getStatus(), e);
-        }
+        sendRingEnded(owner, ended).receive();
+    }
+
+    @Override
+    public PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended) {
+        PendingAnswer<?> reply =
+                send(
+                        owner,
+                        RING_ENDED_MILLIS_MAX,
+                        stub -> stub.ringEnded(OrderCodec.encode(ended)));
+        return () -> {
+            reply.receive();
+            return null;
+        };
     }
 
     private DataNodeGrpc.DataNodeBlockingStub stubUnlessDead(NodeId node, long usualMillis)
+            throws OwnerUnavailableException {
+        long millis = deadlineUnlessDead(node, usualMillis);
+        return DataNodeGrpc.newBlockingStub(channelTo(node))
+                .withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
+    }
+
+    private long deadlineUnlessDead(NodeId node, long usualMillis)
             throws OwnerUnavailableException {
         OptionalLong millis = dead.deadline(node, usualMillis);
         if (millis.isEmpty()) {
@@ -322,8 +381,7 @@ final class DataNodeOwners implements Owners {
                     nameOf(node)
                             + " does not answer, and sends no heartbeats or has a disk that hangs");
         }
-        return DataNodeGrpc.newBlockingStub(channelTo(node))
-                .withDeadlineAfter(millis.getAsLong(), TimeUnit.MILLISECONDS);
+        return millis.getAsLong();
     }
 
     private Channel channelTo(NodeId node) throws OwnerUnavailableException {

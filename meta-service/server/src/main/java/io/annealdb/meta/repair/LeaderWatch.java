@@ -19,6 +19,7 @@ import io.annealdb.repair.job.RepairKind;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,6 +108,11 @@ public final class LeaderWatch implements ClusterWatch {
     public OwnerRoots roots(NodeId owner, List<ShardId> shards, long at)
             throws OwnerUnavailableException {
         return owners.roots(owner, RootsQuestion.look(shards, at));
+    }
+
+    @Override
+    public PendingAnswer<OwnerRoots> askRoots(NodeId owner, List<ShardId> shards, long at) {
+        return owners.askRoots(owner, RootsQuestion.look(shards, at));
     }
 
     /** A shard on an owner. */

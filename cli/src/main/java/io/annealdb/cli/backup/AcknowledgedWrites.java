@@ -1,15 +1,17 @@
 package io.annealdb.cli.backup;
 
-import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.PendingWritesReply;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Waits until owners have what clients were told to be stored. A write is acknowledged once enough
@@ -23,18 +25,29 @@ final class AcknowledgedWrites {
     /** Among the nodes with hints: points that no shard group is known for yet. */
     private static final int UNASSIGNED = 0;
 
-    private final DataNodes data;
+    private final Function<List<DataNodeInfo>, Map<NodeId, PendingWritesReply>> ask;
     private final List<DataNodeInfo> nodes;
+    private final InstantSource clock;
     private Map<NodeId, PendingWritesReply> last;
 
-    AcknowledgedWrites(DataNodes data, List<DataNodeInfo> nodes) {
-        this.data = data;
+    /** Of the wait for hints, which all owners share; empty until it begins. */
+    private Optional<Instant> hintsDeadline = Optional.empty();
+
+    /**
+     * @param ask has all nodes say what is pending; takes long where one of them is frozen
+     */
+    AcknowledgedWrites(
+            Function<List<DataNodeInfo>, Map<NodeId, PendingWritesReply>> ask,
+            List<DataNodeInfo> nodes,
+            InstantSource clock) {
+        this.ask = ask;
         this.nodes = nodes;
+        this.clock = clock;
         look();
     }
 
     private void look() {
-        last = data.pendingWrites(nodes);
+        last = ask.apply(nodes);
     }
 
     /**
@@ -48,7 +61,7 @@ final class AcknowledgedWrites {
                 () ->
                         last.entrySet().stream()
                                 .allMatch(now -> isOver(before.get(now.getKey()), now.getValue()));
-        if (awaited(over)) {
+        if (awaited(over, clock.instant().plus(WAIT_MAX))) {
             return List.of();
         }
         return nodes.stream()
@@ -66,7 +79,7 @@ final class AcknowledgedWrites {
         return stored && !now.getHintedList().contains(UNASSIGNED);
     }
 
-    /** Whether a node that lives lacks something, for which hints wait elsewhere. */
+    /** Whether a node that lives misses something, for which hints wait elsewhere. */
     boolean isBehind(NodeId node) {
         return last.containsKey(node) && holder(node).isPresent();
     }
@@ -93,14 +106,19 @@ final class AcknowledgedWrites {
      * @return where some wait after half a minute; empty if it has all
      */
     Optional<String> awaitHints(NodeId node) {
-        return awaited(() -> !isBehind(node))
+        if (!isBehind(node)) {
+            return Optional.empty();
+        }
+        hintsDeadline = hintsDeadline.or(() -> Optional.of(clock.instant().plus(WAIT_MAX)));
+        return awaited(() -> !isBehind(node), hintsDeadline.get())
                 ? Optional.empty()
                 : holder(node).map(DataNodeInfo::name);
     }
 
-    private boolean awaited(BooleanSupplier over) {
-        for (long left = WAIT_MAX.dividedBy(BETWEEN_LOOKS); !over.getAsBoolean(); left--) {
-            if (left == 0) {
+    /** Looks once more at least, also after the deadline. */
+    private boolean awaited(BooleanSupplier over, Instant deadline) {
+        for (boolean looked = false; !over.getAsBoolean(); looked = true) {
+            if (looked && clock.instant().isAfter(deadline)) {
                 return false;
             }
             try {

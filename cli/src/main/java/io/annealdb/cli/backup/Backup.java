@@ -55,7 +55,7 @@ public final class Backup {
         this.clock = clock;
         this.progress = new ProgressLines(terminal);
         this.files = new BlockFiles(store, bytesPerSecond);
-        this.writes = new AcknowledgedWrites(data, image.dataNodes());
+        this.writes = new AcknowledgedWrites(data::pendingWrites, image.dataNodes(), clock);
     }
 
     /** Bytes that the store did not have. */

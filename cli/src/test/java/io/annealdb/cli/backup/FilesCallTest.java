@@ -47,7 +47,7 @@ class FilesCallTest {
         public void incoming(Envelope envelope) {}
     }
 
-    private static DataNodeInfo node(String address) {
+    static DataNodeInfo node(String address) {
         return new DataNodeInfo(
                 new NodeId(1), "data-1", address, address, "", "", false, "f", 1, 1, 1, "s", false);
     }

@@ -19,6 +19,7 @@ import io.annealdb.proto.ChangeMembersRequest;
 import io.annealdb.proto.DoubtProto;
 import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.HeartbeatRequest;
+import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.ImageReply;
 import io.annealdb.proto.ImageRequest;
 import io.annealdb.proto.MetaCommand;
@@ -300,7 +301,10 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
                             .addAllNodes(liveness.nodes(image))
                             .addAllQueues(liveness.queues(image))
                             .setClosed(liveness.closed().least(image).orElse(0))
-                            .setImage(image.toProto())
+                            .setImage(
+                                    request.getForwarded()
+                                            ? ImageProto.getDefaultInstance()
+                                            : image.toProto())
                             .setTrouble(log.trouble().orElse(""))
                             .setOpenToNodes(open)
                             .build();

@@ -93,6 +93,9 @@ public final class MergedNames extends IndexedNames {
 
     /** Whether it matches all series of a measurement or none. */
     private static boolean isOfMeasurements(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.Any any) {
+            return any.parts().stream().allMatch(MergedNames::isOfMeasurements);
+        }
         return predicate instanceof SeriesPredicate.Every
                 || predicate instanceof SeriesPredicate.MeasurementIs
                 || predicate instanceof SeriesPredicate.MeasurementMatches;

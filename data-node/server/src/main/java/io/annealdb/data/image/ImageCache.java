@@ -306,6 +306,7 @@ public final class ImageCache implements ClusterView, Closeable {
         return asMetaSeesThem.stream()
                 .filter(node -> node.getNodeId() == holder.value())
                 .flatMap(node -> node.getHintedList().stream())
+                .filter(node -> node > 0) // 0: points that have no shard group yet
                 .map(NodeId::new)
                 .collect(Collectors.toSet());
     }

@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * any node, and nodes answer from their own image: so the rare change waits, and no read asks meta.
  *
  * <p>The change stands whatever peers answer. One that is late delays one change by {@link
- * #TIMEOUT}, and is not waited for again until it has been in time. Any thread may use it.
+ * #TIMEOUT}, and is not waited for again until it has been in time, or away and back. Any thread
+ * may use it.
  */
 public final class ImageSpread {
     public static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -33,6 +34,7 @@ public final class ImageSpread {
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;
+        health.onReturn(late::remove);
     }
 
     /** Completes once each live peer has this version or is late; never fails. */

@@ -162,8 +162,10 @@ public interface Peer extends ShardReads {
     ClusterImage image();
 
     /**
-     * Whether the peer works by this version of the image, or a later one, within {@link
-     * ImageSpread#TIMEOUT}. Returns at once; the future never fails.
+     * Waits for the peer to work by this version of the image, or a later one. Returns at once; the
+     * future never fails.
+     *
+     * @return false if {@link ImageSpread#TIMEOUT} was spent in vain
      */
     default CompletableFuture<Boolean> awaitImage(long version) {
         return CompletableFuture.completedFuture(true);

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.meta.client.InMemoryMeta;
+import io.annealdb.points.NodeId;
+import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.InitCluster;
 import io.annealdb.proto.MetaCommand;
+import io.annealdb.proto.NodeLivenessProto;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.testing.HookedDirectory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +49,19 @@ class ImageCacheTest {
         assertThat(disk.exists(KeptImage.FILE)).isFalse();
         time.pass(Duration.ofSeconds(10));
         assertThat(ImageCache.open(disk, meta, time, time).image().version()).isEqualTo(version);
+    }
+
+    @Test
+    void pointsWithoutAShardGroupAreHintsForNoNode() throws Exception {
+        ImageCache images =
+                ImageCache.open(new SimulatedDirectory(new Random(1)), meta, time, time);
+        NodeLivenessProto.Builder holder =
+                NodeLivenessProto.newBuilder()
+                        .setNodeId(2)
+                        .setState("alive")
+                        .addHinted(0)
+                        .addHinted(1);
+        images.afterHeartbeat(Optional.of(HeartbeatReply.newBuilder().addNodes(holder).build()));
+        assertThat(images.hintTargets(new NodeId(2))).containsExactly(new NodeId(1));
     }
 }

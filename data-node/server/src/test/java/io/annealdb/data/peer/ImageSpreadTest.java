@@ -63,6 +63,15 @@ class ImageSpreadTest {
     }
 
     @Test
+    void aLatePeerThatWasAwayAndIsBackIsWaitedFor() {
+        spread.await(1);
+        calls.get(0).complete(false);
+        health.failed(new PeerException(new NodeId(2), PeerException.Kind.TIMED_OUT, "is frozen"));
+        health.answered(new NodeId(2));
+        assertThat(spread.await(2)).isNotDone();
+    }
+
+    @Test
     void aPeerThatIsAwayIsNotAsked() {
         health.failed(new PeerException(new NodeId(2), PeerException.Kind.UNREACHABLE, "is down"));
         assertThat(spread.await(1)).isCompleted();

@@ -276,7 +276,13 @@ final class GrpcPeer implements Peer {
     public CompletableFuture<Boolean> awaitImage(long version) {
         AwaitImageRequest request = AwaitImageRequest.newBuilder().setVersion(version).build();
         return soon(ImageSpread.TIMEOUT, stub -> stub.awaitImage(request), reply -> true)
-                .exceptionally(failure -> false);
+                .exceptionally(GrpcPeer::failsAtOnce);
+    }
+
+    /** As a peer does that is down, or of an earlier release. */
+    private static boolean failsAtOnce(Throwable failure) {
+        return PeerException.causeOf(failure) instanceof PeerException e
+                && (e.kind() == Kind.UNREACHABLE || isUnknownCall(e));
     }
 
     @Override

@@ -365,13 +365,6 @@ final class DataNodeOwners implements Owners {
         };
     }
 
-    private DataNodeGrpc.DataNodeBlockingStub stubUnlessDead(NodeId node, long usualMillis)
-            throws OwnerUnavailableException {
-        long millis = deadlineUnlessDead(node, usualMillis);
-        return DataNodeGrpc.newBlockingStub(channelTo(node))
-                .withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
-    }
-
     private long deadlineUnlessDead(NodeId node, long usualMillis)
             throws OwnerUnavailableException {
         OptionalLong millis = dead.deadline(node, usualMillis);

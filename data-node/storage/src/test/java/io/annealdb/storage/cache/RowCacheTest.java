@@ -9,9 +9,12 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +46,24 @@ class RowCacheTest {
         assertThat(same.size().backlog()).isZero();
         assertThat(others.size().freed()).isEqualTo(first.size().freed());
         assertThat(others.size().backlog()).isEqualTo(first.size().backlog()).isPositive();
+    }
+
+    @Test
+    void keysOfALogAreFoundInWhateverOrderTheyCome() {
+        int[] hosts = {0, 1, 10, 2, 0, 1, 10, 2, 3, 0, 10, 1, 1, 4, 2, 3, 4};
+        ByteWriter log = new ByteWriter(0);
+        for (int host : hosts) {
+            log.writeBlock(SeriesKey.ofCanonical("m,host=" + host).bytes());
+        }
+        ByteReader in = new ByteReader(log.toBytes(), 0, log.toBytes().length);
+        RowCache cache = new RowCache();
+        Function<ByteReader, CachedSeries> reader =
+                cache.seriesReader(key -> Integer.parseInt(key.tag("host")));
+        for (int host : hosts) {
+            assertThat(reader.apply(in)).isNotNull().isSameAs(cache.held(host));
+        }
+        in.end();
+        assertThat(cache.seriesByKey()).hasSize(6);
     }
 
     @Test

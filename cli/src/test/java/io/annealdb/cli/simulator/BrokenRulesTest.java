@@ -29,10 +29,11 @@ class BrokenRulesTest {
     private static final Map<Sabotage, Long> FIRST =
             Map.ofEntries(
                     entry(BrokenSettling.R4_WHOEVER_HEARS_OF_A_CERTIFICATE_ADOPTS_IT, 209L),
-                    entry(BrokenOwners.O3_NOBODY_KNOWS_THAT_HE_IS_BEHIND, 103L),
-                    entry(BrokenStamps.S3_NO_OWNER_SAYS_SHADOWED, 110L),
+                    entry(BrokenOwners.O3_NOBODY_KNOWS_THAT_HE_IS_BEHIND, 24L),
+                    entry(BrokenStamps.S3_NO_OWNER_SAYS_SHADOWED, 161L),
                     entry(BrokenDeletes.D2_NOTHING_IS_KEPT_FOR_NEW_SHARDS, 40L),
-                    entry(BrokenSettling.R2_OLD_HINTS_ARE_STORED, 108L),
+                    entry(BrokenSettling.R2_OLD_HINTS_ARE_STORED, 212L),
+                    entry(BrokenSettling.R5_A_RESET_DROPS_NOTHING, 217L),
                     entry(BrokenOwners.O1_A_NEW_OWNER_SERVES_AT_ONCE, 92L),
                     entry(BrokenOwners.O2_MISSING_IS_READ_AS_EMPTY, 44L),
                     entry(BrokenDeletes.D1_A_DELETE_HIDES_ONLY_WHAT_IS_THERE, 24L),

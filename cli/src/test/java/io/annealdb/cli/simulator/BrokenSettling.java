@@ -15,6 +15,7 @@ import io.annealdb.proto.ImageProto;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.ResetReport;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.Fence;
@@ -107,7 +108,14 @@ enum BrokenSettling implements Sabotage {
             return Interposed.on(
                     Owners.class,
                     owners,
-                    call -> call.is("roots") ? alike((OwnerRoots) call.proceed()) : call.proceed());
+                    call ->
+                            call.is("askRoots")
+                                    ? allAlike((PendingAnswer<?>) call.proceed())
+                                    : call.proceed());
+        }
+
+        private PendingAnswer<OwnerRoots> allAlike(PendingAnswer<?> roots) {
+            return () -> alike((OwnerRoots) roots.receive());
         }
 
         private OwnerRoots alike(OwnerRoots answer) {

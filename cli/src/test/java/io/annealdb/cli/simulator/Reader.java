@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  */
 final class Reader {
     /** By then each owner has what was acknowledged, or its coordinator a hint for it. */
-    private static final long HINTED_WITHIN = Duration.ofSeconds(12).toNanos();
+    static final Duration HINTED_WITHIN = Duration.ofSeconds(12);
 
     private final SimulatedCluster cluster;
 
@@ -73,8 +73,8 @@ final class Reader {
     private boolean hinted(Operation operation) {
         SimulatedNode coordinator = cluster.nodes.get(operation.coordinator);
         return coordinator != null // else it was removed, with its hints
-                && operation.acknowledgedAt() + HINTED_WITHIN < cluster.world.events.now()
-                && coordinator.wellSince(operation.acknowledgedAt() - HINTED_WITHIN)
+                && operation.acknowledgedAt() + HINTED_WITHIN.toNanos() < cluster.world.events.now()
+                && coordinator.wellSince(operation.acknowledgedAt() - HINTED_WITHIN.toNanos())
                 && !mayWaitForItsGroup(operation)
                 && !cluster.world.faults.contains(Fault.DEBT_NOTED)
                 && !cluster.world.faults.contains(Fault.DISK_FULL);

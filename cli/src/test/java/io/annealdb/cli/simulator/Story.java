@@ -1,5 +1,6 @@
 package io.annealdb.cli.simulator;
 
+import io.annealdb.data.write.Consistency;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.query.exec.Question;
 import io.annealdb.repair.job.RepairJob;
@@ -28,6 +29,12 @@ final class Story {
     private static final Duration WRITES_TIMED_OUT = Duration.ofSeconds(25);
 
     private static final Duration CLOCKS_APART_MOST = Duration.ofSeconds(90);
+
+    /** Nodes ask each other at the first tick after five seconds. */
+    private static final Duration DEBTS_KNOWN_WITHIN = Duration.ofSeconds(7);
+
+    /** Of so many stories one ends with a node that comes back to its hints. */
+    private static final int RETURN_EVERY = 8;
 
     /** When copies of a node that was down are read, ms: it is behind for a short time only. */
     private static final int[] READ_AFTER_START = {1, 2, 3, 4, 6, 8, 10, 100, 300, 1_000};
@@ -123,6 +130,31 @@ final class Story {
         writeOnceMore();
         noteMixedTypes();
         restartAll();
+        if (world.seed % RETURN_EVERY == 0) {
+            returnToHints();
+        }
+    }
+
+    /** A node misses writes and comes back; a storm seldom leaves one down whose hints are old. */
+    private void returnToHints() {
+        pass(Reader.HINTED_WITHIN); // since the coordinator's start
+        SimulatedNode away = chance.of(cluster.up());
+        away.stop();
+        for (SimulatedNode through : cluster.up()) {
+            client.write(through, Consistency.ONE);
+        }
+        pass(Reader.HINTED_WITHIN.plusSeconds(1));
+        startAndRead(away);
+        pass(Duration.ofSeconds(2));
+    }
+
+    private void startAndRead(SimulatedNode node) {
+        if (node.start()) {
+            for (int millis : READ_AFTER_START) {
+                world.events.after(
+                        Duration.ofMillis(millis), () -> new Reader(cluster).readCopies(node));
+            }
+        }
     }
 
     private void check(Invariant invariant) throws IOException {
@@ -143,11 +175,8 @@ final class Story {
             node.exhaustion().end();
             node.cutMeta(false);
             node.crashSoon(Long.MAX_VALUE);
-            if (!node.up() && node.start()) {
-                for (int millis : READ_AFTER_START) {
-                    world.events.after(
-                            Duration.ofMillis(millis), () -> new Reader(cluster).readCopies(node));
-                }
+            if (!node.up()) {
+                startAndRead(node);
             }
         }
         for (SimulatedNode node : cluster.nodes.values()) {
@@ -180,7 +209,7 @@ final class Story {
             cluster.repair.run(job);
             cluster.lastRings.add(cluster.repair.report(job));
         }
-        pass(Duration.ofSeconds(5));
+        pass(DEBTS_KNOWN_WITHIN);
     }
 
     /**

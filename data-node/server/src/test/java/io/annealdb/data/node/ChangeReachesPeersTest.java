@@ -38,10 +38,13 @@ class ChangeReachesPeersTest {
                             });
             await().untilAsserted(
                             () -> {
-                                long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
-                                cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
-                                assertThat(cluster.parts(2).images().image().version())
-                                        .isEqualTo(cluster.meta.image().version());
+                                // Owners take turns, and one that is written to asks for the image.
+                                for (int owner = 0; owner < 2; owner++) {
+                                    long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
+                                    cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
+                                    assertThat(cluster.parts(2).images().image().version())
+                                            .isEqualTo(cluster.meta.image().version());
+                                }
                             });
         }
     }

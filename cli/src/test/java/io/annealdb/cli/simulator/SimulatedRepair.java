@@ -32,6 +32,7 @@ import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.ResetReport;
 import io.annealdb.repair.owner.ResetTask;
 import io.annealdb.repair.owner.RingEnded;
@@ -267,7 +268,12 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
     }
 
     @Override
-    public OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException {
+    public PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
+        return () -> roots(owner, question);
+    }
+
+    private OwnerRoots roots(NodeId owner, RootsQuestion question)
+            throws OwnerUnavailableException {
         List<ShardId> shards = question.shards().stream().map(RootsQuestion.Asked::shard).toList();
         List<OwnerRoot> roots;
         try {
@@ -342,7 +348,14 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
     }
 
     @Override
-    public void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
+    public PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended) {
+        return () -> {
+            ringEnded(owner, ended);
+            return null;
+        };
+    }
+
+    private void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
         try {
             call(
                     owner,

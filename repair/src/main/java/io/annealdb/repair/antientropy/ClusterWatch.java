@@ -3,7 +3,6 @@ package io.annealdb.repair.antientropy;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.owner.OwnerRoots;
-import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.PendingAnswer;
 import java.time.Instant;
 import java.util.List;
@@ -32,10 +31,5 @@ public interface ClusterWatch {
      * @param shards at most 64
      * @param at R, as {@link #closed} gave it to all owners that are compared
      */
-    OwnerRoots roots(NodeId owner, List<ShardId> shards, long at) throws OwnerUnavailableException;
-
-    /** The same without waiting, where the call goes over a network. */
-    default PendingAnswer<OwnerRoots> askRoots(NodeId owner, List<ShardId> shards, long at) {
-        return () -> roots(owner, shards, at);
-    }
+    PendingAnswer<OwnerRoots> askRoots(NodeId owner, List<ShardId> shards, long at);
 }

@@ -7,15 +7,13 @@ import io.annealdb.repair.job.HopReport;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Calls from the coordinator to data nodes; each blocks until it is answered or given up. */
+/**
+ * Calls from the coordinator to data nodes; each blocks until it is answered or given up, unless it
+ * returns a {@link PendingAnswer}.
+ */
 public interface Owners {
     /** Roots of several shards of one owner, an entry for each. */
-    OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException;
-
-    /** The same without waiting, where the call goes over a network. */
-    default PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
-        return () -> roots(owner, question);
-    }
+    PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question);
 
     /**
      * Runs a hop at its source.
@@ -49,13 +47,5 @@ public interface Owners {
     boolean verify(NodeId owner, ShardId shard, Duration timeout, BooleanSupplier cancelled)
             throws OwnerUnavailableException, HopFailedException;
 
-    void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException;
-
-    /** The same without waiting, where the call goes over a network. */
-    default PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended) {
-        return () -> {
-            ringEnded(owner, ended);
-            return null;
-        };
-    }
+    PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended);
 }

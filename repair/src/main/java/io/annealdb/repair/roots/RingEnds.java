@@ -61,7 +61,7 @@ public final class RingEnds {
         Set<NodeId> unconfirmed = new TreeSet<>();
         for (NodeId owner : last.live()) {
             boolean notified =
-                    notify(
+                    notifyOwner(
                             owner,
                             lossOf(shard, owner, last),
                             whole.contains(owner),
@@ -137,10 +137,10 @@ public final class RingEnds {
     private boolean lift(NodeId owner, List<ShardId> shards) {
         SortedMap<ShardId, Integer> whateverWasLost = new TreeMap<>();
         shards.forEach(shard -> whateverWasLost.put(shard, 0));
-        return notify(owner, whateverWasLost, false, Optional.empty());
+        return notifyOwner(owner, whateverWasLost, false, Optional.empty());
     }
 
-    private boolean notify(
+    private boolean notifyOwner(
             NodeId owner,
             SortedMap<ShardId, Integer> shards,
             boolean whole,

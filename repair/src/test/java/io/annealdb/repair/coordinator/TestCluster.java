@@ -32,6 +32,7 @@ import io.annealdb.repair.owner.OwnerRoots;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.ResetReport;
 import io.annealdb.repair.owner.ResetTask;
 import io.annealdb.repair.owner.RingEnded;
@@ -286,7 +287,12 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     }
 
     @Override
-    public OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException {
+    public PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
+        return () -> roots(owner, question);
+    }
+
+    private OwnerRoots roots(NodeId owner, RootsQuestion question)
+            throws OwnerUnavailableException {
         checkAlive(owner);
         whileAsked.run();
         Map<ShardId, OwnerRoot> answers = new HashMap<>();
@@ -414,7 +420,14 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     }
 
     @Override
-    public void ringEnded(NodeId owner, RingEnded message) throws OwnerUnavailableException {
+    public PendingAnswer<Void> sendRingEnded(NodeId owner, RingEnded ended) {
+        return () -> {
+            ringEnded(owner, ended);
+            return null;
+        };
+    }
+
+    private void ringEnded(NodeId owner, RingEnded message) throws OwnerUnavailableException {
         checkAlive(owner);
         if (deaf.contains(owner)) {
             throw new OwnerUnavailableException(owner, "no answer", null);

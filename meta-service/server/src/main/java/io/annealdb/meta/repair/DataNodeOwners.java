@@ -80,11 +80,6 @@ final class DataNodeOwners implements Owners {
     }
 
     @Override
-    public OwnerRoots roots(NodeId owner, RootsQuestion question) throws OwnerUnavailableException {
-        return askRoots(owner, question).receive();
-    }
-
-    @Override
     public PendingAnswer<OwnerRoots> askRoots(NodeId owner, RootsQuestion question) {
         RootsRequest request = RootsCodec.encode(question);
         PendingAnswer<RootsReply> reply =
@@ -345,11 +340,6 @@ final class DataNodeOwners implements Owners {
                     new HopFailedException(
                             nameOf(source) + " could not run the hop: " + describe(status) + ".");
         };
-    }
-
-    @Override
-    public void ringEnded(NodeId owner, RingEnded ended) throws OwnerUnavailableException {
-        sendRingEnded(owner, ended).receive();
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.annealdb.repair.antientropy.ClusterWatch;
 import io.annealdb.repair.antientropy.ShardFacts;
 import io.annealdb.repair.job.RepairKind;
 import io.annealdb.repair.owner.OwnerRoots;
-import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
 import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.RootsQuestion;
@@ -102,12 +101,6 @@ public final class LeaderWatch implements ClusterWatch {
     @Override
     public long closed() {
         return liveness.closed().least(image.get()).orElse(0);
-    }
-
-    @Override
-    public OwnerRoots roots(NodeId owner, List<ShardId> shards, long at)
-            throws OwnerUnavailableException {
-        return owners.roots(owner, RootsQuestion.look(shards, at));
     }
 
     @Override

@@ -227,7 +227,7 @@ public final class RowCache {
     }
 
     /** What the cache holds of a series, begun if it holds nothing. */
-    public CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
+    private CachedSeries series(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
         CachedSeries known = held(key);
         return known == null ? add(key, idOf) : known;
     }

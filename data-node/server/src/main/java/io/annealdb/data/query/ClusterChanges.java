@@ -11,8 +11,8 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has meta change what it records, for a statement. This works from any node, and all live nodes
- * know of the change before it is answered.
+ * Has meta change what it records, for a statement. This works from any node, and the answer waits
+ * until this node and its peers ({@link ImageSpread}) know of the change.
  */
 final class ClusterChanges {
     private final MetaService meta;

@@ -3,12 +3,15 @@ package io.annealdb.query;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TimeRange;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +24,8 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private final int runLength;
     private final Map<String, Map<String, Map<Long, List<FakeShard>>>> databases = new TreeMap<>();
     private boolean elsewhere;
+    private Optional<KnownNames> known = Optional.empty();
+    private int roundTrips;
 
     FakeCluster(long groupNs, int shardsPerGroup, int runLength) {
         this.groupNs = groupNs;
@@ -32,6 +37,28 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     FakeCluster elsewhere() {
         elsewhere = true;
         return this;
+    }
+
+    /** As {@link #elsewhere}, and plans keep what shards have answered. */
+    FakeCluster keepingNames(long bytesMax) {
+        known = Optional.of(new KnownNames(bytesMax));
+        return elsewhere();
+    }
+
+    @Override
+    public Optional<KnownNames> knownNames() {
+        return known;
+    }
+
+    @Override
+    public void ask(List<Inquiry<?>> inquiries) {
+        roundTrips++;
+        ShardCatalog.super.ask(inquiries);
+    }
+
+    /** How often several shards were asked at the same time. */
+    int roundTrips() {
+        return roundTrips;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.annealdb.query.exec;
 
-import com.google.common.collect.Iterables;
-import io.annealdb.points.FieldType;
 import io.annealdb.points.Page;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
@@ -10,9 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,22 +17,32 @@ public final class OpenShards implements AutoCloseable {
     private record Place(String database, String retentionPolicy) {}
 
     private final ShardCatalog catalog;
+    private final Assumptions assumptions;
     private final QueryContext context;
     private final long minTime;
     private final long maxTime;
     private final Map<Place, List<ShardSource>> open = new HashMap<>();
-
-    /** Of the shards that were not asked for theirs. */
-    private final Map<ShardSource, Map<String, Set<FieldType>>> fieldsBefore = new HashMap<>();
-
-    private final Map<ShardSource, SortedSet<String>> tagsBefore = new HashMap<>();
 
     /**
      * @param minTime ns, included
      * @param maxTime ns, included
      */
     public OpenShards(ShardCatalog catalog, QueryContext context, long minTime, long maxTime) {
+        this(catalog, Assumptions.none(catalog), context, minTime, maxTime);
+    }
+
+    /**
+     * @param assumptions of the statement; any question may end with an {@link
+     *     OutdatedPlanException} until they are confirmed
+     */
+    public OpenShards(
+            ShardCatalog catalog,
+            Assumptions assumptions,
+            QueryContext context,
+            long minTime,
+            long maxTime) {
         this.catalog = catalog;
+        this.assumptions = assumptions;
         this.context = context;
         this.minTime = minTime;
         this.maxTime = maxTime;
@@ -66,31 +71,52 @@ public final class OpenShards implements AutoCloseable {
     public <A> void ask(
             List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
         context.checkCancelled();
-        if (shards.isEmpty()) {
-            return;
-        }
-        catalog.ask(
-                shards,
-                question,
-                (shard, answer) -> {
-                    each.accept(shard, answer);
-                    context.checkCancelled();
-                });
+        assumptions.ask(new Inquiry<>(shards, question, untilCancelled(each)));
+    }
+
+    /**
+     * Has each node say in one message what little its shards have to read.
+     *
+     * @param each may take answers of other shards too
+     */
+    public <A> void readLittle(
+            List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+        context.checkCancelled();
+        assumptions.read(shards, form, untilCancelled(each));
+    }
+
+    /** Whether a short read would save a round trip, by checking what is assumed. */
+    public boolean hasAssumptions() {
+        return assumptions.anyUnchecked();
+    }
+
+    private <A> BiConsumer<ShardSource, A> untilCancelled(BiConsumer<ShardSource, A> each) {
+        return (shard, answer) -> {
+            each.accept(shard, answer);
+            context.checkCancelled();
+        };
+    }
+
+    private <A> Consumer<A> untilCancelled(Consumer<A> each) {
+        return each.andThen(answer -> context.checkCancelled());
     }
 
     /** Asks one shard, unless the statement is to end. */
     public <A> A ask(ShardSource shard, Question<A> question) {
         context.checkCancelled();
+        assumptions.check();
         return shard.ask(question);
     }
 
     /** As {@link ShardCatalog#prefetch(List, Question.Totals)}. */
     public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+        assumptions.check();
         return inOrder.size() < 2 ? Prefetch.NONE : catalog.prefetch(inOrder, question);
     }
 
     /** As {@link ShardCatalog#prefetch(List, ShardContent.Scan)}. */
     public Prefetch prefetch(List<ShardSource> inOrder, ShardContent.Scan scan) {
+        assumptions.check();
         return inOrder.size() < 2 ? Prefetch.NONE : catalog.prefetch(inOrder, scan);
     }
 
@@ -101,7 +127,8 @@ public final class OpenShards implements AutoCloseable {
      */
     public <A> void askMerged(
             List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
-        ask(shards, new Question.Merged<>(question), (shard, part) -> each.accept(part));
+        context.checkCancelled();
+        assumptions.union(shards, question, untilCancelled(each));
     }
 
     /**
@@ -119,51 +146,19 @@ public final class OpenShards implements AutoCloseable {
     }
 
     /**
-     * The fields that shards have of a measurement.
+     * The fields that each shard has of a measurement.
      *
-     * @param before whether those will do that a shard had when it was asked last
+     * @param withTags whether its tags are wanted too
      */
-    public void fields(
-            List<ShardSource> shards,
-            String measurement,
-            boolean before,
-            BiConsumer<ShardSource, Map<String, Set<FieldType>>> each) {
-        List<ShardSource> asked = new ArrayList<>();
-        // Where all copies are here, asking them costs less than finding out what has changed.
-        boolean unasked = before && Iterables.any(shards, catalog::isElsewhere);
-        for (ShardSource shard : shards) {
-            Optional<Map<String, Set<FieldType>>> known =
-                    unasked ? catalog.fieldsBefore(shard, measurement) : Optional.empty();
-            if (known.isPresent()) {
-                fieldsBefore.put(shard, known.get());
-                each.accept(shard, known.get());
-            } else {
-                asked.add(shard);
-            }
-        }
-        ask(asked, new Question.Fields(measurement), each);
-    }
-
-    /** As {@link #fields}, with the tags. */
     public void columns(
             List<ShardSource> shards,
             String measurement,
-            boolean before,
+            boolean withTags,
             Consumer<Question.MeasurementColumns> each) {
-        List<ShardSource> asked = new ArrayList<>();
-        boolean unasked = before && Iterables.any(shards, catalog::isElsewhere);
-        for (ShardSource shard : shards) {
-            Optional<Question.MeasurementColumns> known =
-                    unasked ? catalog.columnsBefore(shard, measurement) : Optional.empty();
-            if (known.isPresent()) {
-                fieldsBefore.put(shard, known.get().fields());
-                tagsBefore.put(shard, known.get().tags());
-                each.accept(known.get());
-            } else {
-                asked.add(shard);
-            }
-        }
-        ask(asked, new Question.Columns(measurement), (shard, columns) -> each.accept(columns));
+        context.checkCancelled();
+        Question.OfColumns<?> question =
+                withTags ? new Question.Columns(measurement) : new Question.Fields(measurement);
+        assumptions.columns(shards, question, untilCancelled(each));
     }
 
     /** As {@link ShardCatalog#isElsewhere}. */
@@ -174,31 +169,6 @@ public final class OpenShards implements AutoCloseable {
     /** As {@link ShardCatalog#areOnOneNode}. */
     public boolean areOnOneNode(List<ShardSource> shards) {
         return catalog.areOnOneNode(shards);
-    }
-
-    /** Whether some fields are of a while ago. */
-    public boolean hasFieldsBefore() {
-        return !fieldsBefore.isEmpty();
-    }
-
-    /**
-     * Whether a shard still has the fields that the statement was planned with.
-     *
-     * @param now those that it has
-     */
-    public boolean isAsPlanned(ShardSource shard, Map<String, Set<FieldType>> now) {
-        return fieldsBefore.getOrDefault(shard, now).equals(now);
-    }
-
-    /** Whether some tags are of a while ago. */
-    public boolean hasTagsBefore() {
-        return !tagsBefore.isEmpty();
-    }
-
-    /** Whether a shard still has the fields and tags that the statement was planned with. */
-    public boolean isAsPlanned(ShardSource shard, Question.MeasurementColumns now) {
-        return isAsPlanned(shard, now.fields())
-                && tagsBefore.getOrDefault(shard, now.tags()).equals(now.tags());
     }
 
     @Override

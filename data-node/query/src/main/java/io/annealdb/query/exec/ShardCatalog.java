@@ -1,13 +1,9 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.FieldType;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 
 /** Finds the shards of a query and opens each at one owner. */
 public interface ShardCatalog {
@@ -23,14 +19,11 @@ public interface ShardCatalog {
     List<ShardSource> open(String database, String retentionPolicy, long minTime, long maxTime);
 
     /**
-     * Asks several shards that it has opened the same. A node that some of them are read from may
-     * be asked once for all.
-     *
-     * @param each takes the answer of each shard as it comes, in any order
+     * Asks shards that it has opened, and waits for all answers. A node may be asked each question
+     * once for all its shards, and all questions at the same time.
      */
-    default <A> void ask(
-            List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
-        shards.forEach(shard -> each.accept(shard, shard.ask(question)));
+    default void ask(List<Inquiry<?>> inquiries) {
+        inquiries.forEach(Inquiry::askOneByOne);
     }
 
     /**
@@ -46,18 +39,8 @@ public interface ShardCatalog {
         return Prefetch.NONE;
     }
 
-    /**
-     * The fields that a shard had of a measurement when it was asked last, for one who finds out
-     * whether they have changed; empty if it has to be asked.
-     */
-    default Optional<Map<String, Set<FieldType>>> fieldsBefore(
-            ShardSource shard, String measurement) {
-        return Optional.empty();
-    }
-
-    /** As {@link #fieldsBefore}, with the tags. */
-    default Optional<Question.MeasurementColumns> columnsBefore(
-            ShardSource shard, String measurement) {
+    /** Where plans keep what shards have answered; empty if they are to ask each time. */
+    default Optional<KnownNames> knownNames() {
         return Optional.empty();
     }
 

@@ -7,18 +7,13 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
-import io.annealdb.query.exec.Allowance;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.ShortRead;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * Asks each node once for the rows of all its shards that have few, in place of a scan for each
@@ -44,67 +39,20 @@ public final class RowFetch {
     public List<MeasurementRead> of(List<MeasurementRead> reads, long rowsMax) {
         List<MeasurementRead> out = new ArrayList<>();
         for (MeasurementRead read : reads) {
-            boolean worth = !read.ofSubquery() && read.sources().size() > 1 && bytesLeft > 0;
-            out.add(
-                    worth
-                            ? fetch(read, rowsMax, "", new Allowance(), (shard, columns) -> {})
-                            : read);
+            boolean saves = read.sources().size() > 1 || shards.hasAssumptions();
+            out.add(saves && !read.ofSubquery() && bytesLeft > 0 ? fetch(read, rowsMax) : read);
         }
         return out;
     }
 
-    /**
-     * The same of one measurement that was planned with the columns of a while ago.
-     *
-     * @return empty if a shard has other ones
-     */
-    public Optional<MeasurementRead> ifAsPlanned(MeasurementRead read, long rowsMax) {
-        return ifAsPlanned(read, rowsMax, new Allowance());
-    }
-
-    /** The same for {@link TimeBatches}: shards after the first batch say their columns alone. */
-    public Optional<MeasurementRead> firstBatchIfAsPlanned(
-            MeasurementRead read, long rowsMax, boolean ascending) {
-        List<List<SeriesSource>> groups = TimeBatches.shardGroups(read, ascending);
-        // In this order: a peer of an earlier release reads all, until its allowance is used up.
-        return ifAsPlanned(
-                read.from(Lists.newArrayList(Iterables.concat(groups))),
-                rowsMax,
-                Allowance.spanning(Each.map(groups.get(0), ShardSource.class::cast)));
-    }
-
-    private Optional<MeasurementRead> ifAsPlanned(
-            MeasurementRead read, long rowsMax, Allowance allowance) {
-        Set<ShardSource> changed = new HashSet<>();
-        MeasurementRead fetched =
-                fetch(
-                        read,
-                        rowsMax,
-                        read.measurement(),
-                        allowance,
-                        (shard, columns) -> {
-                            if (!shards.isAsPlanned(shard, columns)) {
-                                changed.add(shard);
-                            }
-                        });
-        return changed.isEmpty() ? Optional.of(fetched) : Optional.empty();
-    }
-
-    private MeasurementRead fetch(
-            MeasurementRead read,
-            long rowsMax,
-            String measurement,
-            Allowance allowance,
-            BiConsumer<ShardSource, Question.MeasurementColumns> columns) {
+    private MeasurementRead fetch(MeasurementRead read, long rowsMax) {
         ShardContent.Scan scan =
                 read.scanOf(read.series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
-        boolean tags = !measurement.isEmpty() && shards.hasTagsBefore();
         Map<SeriesSource, SeriesSource> fetched = new HashMap<>();
-        shards.ask(
+        shards.readLittle(
                 Lists.newArrayList(Iterables.filter(read.sources(), ShardSource.class)),
-                new Question.PlannedScan(measurement, tags, scan, allowance),
+                ShortRead.of(scan),
                 (shard, answer) -> {
-                    columns.accept(shard, answer.columns());
                     answer.rows()
                             .filter(this::hasRoomFor)
                             .ifPresent(

@@ -96,9 +96,7 @@ final class CallSelect extends SelectRun {
             return ofListed(listGroups(context), choice);
         }
         if (prefersOneScan()) {
-            if (fetched == null) {
-                fetched = new RowFetch(shards, context).of(scanned.get(), Long.MAX_VALUE);
-            }
+            fetched = new RowFetch(shards, context).of(scanned.get(), Long.MAX_VALUE);
             Optional<SortedGroups> all = scan(fetched, choice).read();
             if (all.isPresent()) {
                 stored = GroupValues.of(bound, all.get());
@@ -182,7 +180,6 @@ final class CallSelect extends SelectRun {
             if (!e.isTooCostly()) {
                 throw e;
             }
-            asked.requireAsPlanned(reads.get(0).sources());
             SeriesGroups all = new SeriesGroups(reads, bound, shards, context);
             if (all.keys().size() > CUT_MAX) {
                 throw e;
@@ -229,37 +226,6 @@ final class CallSelect extends SelectRun {
 
     private boolean groupsAscend() {
         return within || bound.select().ascending();
-    }
-
-    /** Begins, unless shards are asked for more than what rows come to, or than one scan. */
-    @Override
-    boolean isAsPlanned() {
-        List<MeasurementRead> scanned =
-                prefersOneScan() && !limitsSeries()
-                        ? GroupValues.oneScan(bound, reads).orElse(List.of())
-                        : List.of();
-        if (scanned.size() == 1 && reads.size() == 1) {
-            fetched =
-                    new RowFetch(shards, context)
-                            .ifAsPlanned(scanned.get(0), Long.MAX_VALUE)
-                            .map(List::of)
-                            .orElse(null);
-            return fetched != null;
-        }
-        if (reads.size() != 1
-                || !reads.get(0).hasAny()
-                || !isComputedThere(reads.get(0), whatIsAsked())) {
-            return false;
-        }
-        asked.planned(reads.get(0).measurement());
-        try {
-            groups();
-            return true;
-        } catch (ShardTotals.OutdatedPlanException e) {
-            return false;
-        } finally {
-            asked.planned(""); // parts of time are read later, when nobody can plan again
-        }
     }
 
     /** Leaves out the time of buckets that LIMIT will not show, if each call has a result. */

@@ -3,7 +3,6 @@ package io.annealdb.query.select;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
@@ -79,7 +78,7 @@ record SelectPlan(
     /**
      * @param release gives back the shards; run once
      */
-    QueryResult run(QueryContext context, Runnable release) {
+    SelectResult run(QueryContext context, Runnable release) {
         return run(List.of(), false, context, release);
     }
 
@@ -89,17 +88,17 @@ record SelectPlan(
      * @param around tags that the statement around it groups by: its answer is told apart by them
      *     too
      */
-    QueryResult runWithin(List<String> around, QueryContext context) {
+    SelectResult runWithin(List<String> around, QueryContext context) {
         return run(around, true, context, () -> {});
     }
 
-    private QueryResult run(
+    private SelectResult run(
             List<String> around, boolean within, QueryContext context, Runnable release) {
         BoundSelect grouped = bound().groupedAlsoBy(around);
         for (SubquerySource subquery : subqueries) {
             subquery.groupAlsoBy(distinguishingTags(grouped));
         }
-        List<QueryResult> runs = new ArrayList<>();
+        List<SelectResult> runs = new ArrayList<>();
         for (Part part : parts) {
             BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);
             QueryContext checked = SeriesBound.checked(part.reads(), shards, context);
@@ -147,17 +146,22 @@ record SelectPlan(
     }
 
     /** The answer to one SELECT whose measurements are read part after part. */
-    private static final class SuccessiveRuns implements QueryResult {
-        private final Deque<QueryResult> left;
+    private static final class SuccessiveRuns implements SelectResult {
+        private final Deque<SelectResult> left;
         private final Runnable release;
 
         /**
          * @param runs in the order of the answer
          * @param release gives back the shards; run once
          */
-        SuccessiveRuns(List<QueryResult> runs, Runnable release) {
+        SuccessiveRuns(List<SelectResult> runs, Runnable release) {
             this.left = new ArrayDeque<>(runs);
             this.release = release;
+        }
+
+        @Override
+        public void readAhead() {
+            left.getFirst().readAhead();
         }
 
         /** What a run has held in memory goes with it. */
@@ -179,6 +183,7 @@ record SelectPlan(
 
         @Override
         public void close() {
+            left.forEach(SelectResult::close);
             release.run();
         }
     }

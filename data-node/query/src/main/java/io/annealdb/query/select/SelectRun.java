@@ -2,7 +2,6 @@ package io.annealdb.query.select;
 
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
-import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /** One SELECT under way: groups in the order of the answer, each with its rows. */
-abstract class SelectRun implements QueryResult {
+abstract class SelectRun implements SelectResult {
     protected final QueryContext context;
     private final BoundSelect asked;
     private final List<String> columns;
@@ -55,13 +54,10 @@ abstract class SelectRun implements QueryResult {
         }
     }
 
-    /**
-     * Has shards say, with what is read of them, whether they have the columns that the statement
-     * was planned with.
-     *
-     * @return false if one has others, or if that cannot be found out this way
-     */
-    abstract boolean isAsPlanned();
+    @Override
+    public final void readAhead() {
+        groups();
+    }
 
     /** Reads what must be known before the first row; the groups in the order of the answer. */
     protected abstract Iterator<GroupKey> begin();

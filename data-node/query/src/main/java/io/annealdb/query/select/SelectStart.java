@@ -9,7 +9,9 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
+import io.annealdb.query.exec.Assumptions;
 import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.OutdatedPlanException;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
@@ -25,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns
@@ -33,74 +34,68 @@ import java.util.function.Consumer;
  */
 public final class SelectStart {
     private final ShardCatalog catalog;
+    private final Assumptions assumptions;
     private final QueryContext context;
     private final MeasurementRead.Budget budget;
     private final List<OpenShards> opened = new ArrayList<>();
 
-    /** Whether a plan may be made with the fields that shards had a while ago. */
-    private boolean before;
+    /** What the client is notified of, once the plan is known to stand. */
+    private final List<String> notes = new ArrayList<>();
 
     /** The measurement that the statement writes into; empty without INTO, and for :MEASUREMENT. */
     private String target = "";
 
-    public SelectStart(ShardCatalog catalog, QueryContext context) {
+    public SelectStart(ShardCatalog catalog, Assumptions assumptions, QueryContext context) {
         this.catalog = catalog;
+        this.assumptions = assumptions;
         this.context = context;
         this.budget = new MeasurementRead.Budget(context.limits().maxSelectPoint());
     }
 
     /**
-     * @param readAtOnce whether totals may be computed here, to save shards a question
+     * Reads ahead if names were assumed, which are checked that way.
+     *
      * @throws QueryException with InfluxDB's text
+     * @throws OutdatedPlanException if what was assumed does not hold
      */
-    public QueryResult begin(SelectStatement statement, boolean readAtOnce) {
+    public QueryResult begin(SelectStatement statement) {
         target = statement.into() == null ? "" : statement.into().name();
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
         try {
-            Optional<QueryResult> quick =
-                    readAtOnce ? withFieldsBefore(statement, select) : Optional.empty();
-            return quick.isPresent()
-                    ? quick.get()
-                    : plan(statement, select, false).run(context, this::release);
+            return confirmed(statement, select);
         } catch (RuntimeException e) {
             release();
             throw e;
         }
     }
 
-    /**
-     * Plans a statement of one measurement with the columns that shards had a while ago: they say
-     * with their rows or totals whether these have changed. So each is asked once.
-     */
-    private Optional<QueryResult> withFieldsBefore(
-            SelectStatement statement, CompiledSelect select) {
-        boolean possible =
-                statement.into() == null
-                        && statement.sources().size() == 1
-                        && statement.sources().get(0) instanceof Source.Measurement measurement
-                        && measurement.name() != null;
-        if (!possible) {
-            return Optional.empty();
-        }
-        SelectPlan plan;
-        before = true;
+    private QueryResult confirmed(SelectStatement statement, CompiledSelect select) {
+        SelectResult run = null;
         try {
-            plan = plan(statement, select, false);
-        } catch (QueryException e) {
-            return Optional.empty(); // with the fields of now it may be right
-        } finally {
-            before = false;
+            run = plan(statement, select, false).run(context, this::release);
+            if (assumptions.anyUnchecked()) {
+                run.readAhead();
+            }
+            if (assumptions.anyUnchecked()) {
+                run.hasNext(); // batches and subqueries are read only for the first row
+            }
+            confirm();
+            return run;
+        } catch (RuntimeException e) {
+            try (SelectResult failed = run) {
+                if (e instanceof QueryException) {
+                    confirm(); // with other names the statement may be right
+                }
+                throw e;
+            }
         }
-        QueryResult run = plan.run(context, this::release);
-        boolean asPlanned =
-                !plan.shards().hasFieldsBefore()
-                        || run instanceof SelectRun one && one.isAsPlanned();
-        if (asPlanned) {
-            return Optional.of(run);
-        }
-        run.close();
-        return Optional.empty();
+    }
+
+    private void confirm() {
+        context.checkCancelled();
+        assumptions.confirm();
+        notes.forEach(context::note);
     }
 
     /** What {@link #begin} would read, line by line in InfluxDB's words; reads no rows. */
@@ -108,7 +103,9 @@ public final class SelectStart {
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
         try {
-            return PlanText.of(plan(statement, select, false));
+            SelectPlan plan = plan(statement, select, false);
+            confirm();
+            return PlanText.of(plan);
         } finally {
             release();
         }
@@ -134,7 +131,8 @@ public final class SelectStart {
      */
     private SelectPlan plan(SelectStatement statement, CompiledSelect select, boolean within) {
         // Totals do not say whether tags have changed.
-        boolean withTags = !(before && select.aggregates()) && namesAll(statement, select);
+        boolean withTags =
+                !(assumptions.areAllowed() && select.aggregates()) && namesAll(statement, select);
         SortedSet<String> tags = withTags ? new TreeSet<>() : null;
         List<FoundMeasurement> found = new ArrayList<>();
         List<SubquerySource> subqueries = new ArrayList<>();
@@ -173,7 +171,8 @@ public final class SelectStart {
                         SubquerySource.columns(subqueries, found));
         boolean copies = statement.into() != null && statement.into().name().isEmpty();
         return new SelectPlan(
-                new TypedParts(select, schema, within, copies, budget).of(found, context),
+                new TypedParts(select, schema, within, copies, budget)
+                        .of(found, context, notes::add),
                 subqueries,
                 shards,
                 Iterables.any(found, each -> each.name().equals(target)));
@@ -200,6 +199,7 @@ public final class SelectStart {
         OpenShards shards =
                 new OpenShards(
                         catalog,
+                        assumptions,
                         context,
                         select.minTime(select.lookback()),
                         select.maxTime(select.lookback()));
@@ -221,24 +221,19 @@ public final class SelectStart {
             return new MatchingMeasurements(open, shards, matching).find(context);
         }
         List<Map<String, Set<FieldType>>> held = new ArrayList<>(1);
-        Consumer<Map<String, Set<FieldType>>> add =
-                fields -> {
+        open.columns(
+                shards,
+                source.name(),
+                tags != null,
+                columns -> {
+                    Map<String, Set<FieldType>> fields = columns.fields();
                     if (!fields.isEmpty() && !fields.equals(Iterables.getLast(held, null))) {
                         held.add(fields);
                     }
-                };
-        if (tags != null) {
-            open.columns(
-                    shards,
-                    source.name(),
-                    before,
-                    columns -> {
-                        add.accept(columns.fields());
+                    if (tags != null) {
                         tags.addAll(columns.tags());
-                    });
-        } else {
-            open.fields(shards, source.name(), before, (shard, fields) -> add.accept(fields));
-        }
+                    }
+                });
         return held.isEmpty()
                 ? List.of()
                 : List.of(FoundMeasurement.stored(source.name(), open, shards, held));

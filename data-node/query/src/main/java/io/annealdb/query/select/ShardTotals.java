@@ -6,49 +6,27 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.Holding;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.Allowance;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.ShortRead;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Has shards say what their rows come to, and merges that. For one thread. */
 final class ShardTotals {
-    /** So many shards are asked in one message; an {@link Allowance} bounds what a node sends. */
-    private static final int LITTLE_AT_ONCE = 4_096;
-
     /** From one batch of a search to the next. */
     private static final int GROWTH = 8;
 
     private final OpenShards shards;
 
-    /** The measurement whose fields shards are to say with their first answer; else empty. */
-    private String planned = "";
-
     ShardTotals(OpenShards shards) {
         this.shards = shards;
-    }
-
-    /** Has shards say whether they have the fields that a statement was planned with. */
-    void planned(String measurement) {
-        planned = measurement;
-    }
-
-    /** A shard has other fields. */
-    static final class OutdatedPlanException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        OutdatedPlanException() {
-            super("a shard has other fields than before", null, false, false);
-        }
     }
 
     /** What some series come to, of shards that may have rows in that time. */
@@ -73,29 +51,20 @@ final class ShardTotals {
         Question.Totals question = stored.size() > 1 ? ofEach.acrossShards() : ofEach;
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
         int done = 0;
-        int batch = Math.min(sequence.first(), LITTLE_AT_ONCE);
-        // The first message also has the fields of shards that may never be read.
-        int checked = planned.isEmpty() ? 0 : Math.min(stored.size(), LITTLE_AT_ONCE);
+        int batch = Math.min(sequence.first(), ShortRead.SHARDS_MAX);
         try {
             while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
                 int end = Math.min(stored.size(), done + batch);
                 List<ShardSource> several = stored.subList(done, end);
-                if (done == 0 && checked > end) {
-                    List<ShardSource> withLater = stored.subList(0, checked);
-                    askForLittle(withLater, planned, Allowance.spanning(several), question, totals);
-                } else {
-                    String unchecked = done > 0 && end <= checked ? "" : planned;
-                    askForLittle(several, unchecked, new Allowance(), question, totals);
-                }
+                askForLittle(several, question, totals);
                 boolean merged = question.what().isMergedByOwners();
                 mergeInOrder(merged ? ownFirst(several) : several, sequence, question, totals, out);
                 done = end;
-                batch = Math.min(GROWTH * batch, LITTLE_AT_ONCE);
+                batch = Math.min(GROWTH * batch, ShortRead.SHARDS_MAX);
             }
         } finally {
             totals.values().forEach(GroupTotals::close); // the statement may try another way
         }
-        requireAsPlanned(stored.subList(done == 0 ? 0 : Math.max(done, checked), stored.size()));
     }
 
     /**
@@ -130,53 +99,20 @@ final class ShardTotals {
         }
     }
 
-    /** Shards that were not read may have got a field that the answer would have shown. */
-    void requireAsPlanned(List<? extends SeriesSource> unread) {
-        if (planned.isEmpty()) {
-            return;
-        }
-        Set<ShardSource> changed = new HashSet<>();
-        shards.ask(
-                Each.map(unread, ShardSource.class::cast),
-                new Question.Fields(planned),
-                (shard, fields) -> {
-                    if (!shards.isAsPlanned(shard, fields)) {
-                        changed.add(shard);
-                    }
-                });
-        if (!changed.isEmpty()) {
-            throw new OutdatedPlanException();
-        }
-    }
-
     /**
-     * Has each node say in one message what little the rows of its shards come to.
-     *
-     * @param measurement whose fields must be as planned; "" for none
      * @param totals gets those of the shards that answer; who is in it is not asked
      */
     private void askForLittle(
             List<ShardSource> some,
-            String measurement,
-            Allowance allowance,
             Question.Totals question,
             Map<ShardSource, GroupTotals> totals) {
-        if (measurement.isEmpty()
-                && (some.size() < 2 || !Iterables.any(some, shards::isElsewhere))) {
-            return;
-        }
-        Set<ShardSource> changed = new HashSet<>();
-        shards.ask(
-                Each.filter(some, shard -> !totals.containsKey(shard)),
-                new Question.Planned(measurement, question, allowance),
-                (shard, answer) -> {
-                    if (!measurement.isEmpty() && !shards.isAsPlanned(shard, answer.fields())) {
-                        changed.add(shard);
-                    }
-                    answer.totals().ifPresent(found -> totals.put(shard, found));
-                });
-        if (!changed.isEmpty()) {
-            throw new OutdatedPlanException();
+        boolean saves = some.size() > 1 && Iterables.any(some, shards::isElsewhere);
+        if (saves || shards.hasAssumptions()) {
+            shards.readLittle(
+                    Each.filter(some, shard -> !totals.containsKey(shard)),
+                    ShortRead.of(question),
+                    (shard, answer) ->
+                            answer.totals().ifPresent(found -> totals.put(shard, found)));
         }
     }
 }

@@ -45,9 +45,6 @@ final class StoredSelect extends SelectRun {
     /** Whether there is one group, whose LIMIT may be reached before all shards are read. */
     private final boolean inBatches;
 
-    private List<MeasurementRead> fetched; // by isAsPlanned; else null
-    private int batches; // that were begun
-
     /**
      * @param shards in which the reads are, those of subqueries aside
      * @param release gives back the shards; run once
@@ -82,31 +79,16 @@ final class StoredSelect extends SelectRun {
     }
 
     @Override
-    boolean isAsPlanned() {
-        if (reads.size() != 1 || limitsSeries()) {
-            return false;
-        }
-        RowFetch fetch = new RowFetch(shards, context);
-        Optional<MeasurementRead> read =
-                inBatches
-                        ? fetch.firstBatchIfAsPlanned(
-                                reads.get(0), rowsMax, bound.select().ascending())
-                        : fetch.ifAsPlanned(reads.get(0), rowsMax);
-        fetched = read.map(List::of).orElse(null);
-        return fetched != null;
-    }
-
-    @Override
     protected Iterator<GroupKey> begin() {
         if (inBatches) {
             SeriesKey untagged = SeriesKey.of(reads.get(0).measurement(), Map.of());
             return List.of(GroupKey.of(untagged, List.of())).iterator();
         }
         GroupChoice choice = choose(reads, shards);
-        List<MeasurementRead> together = fetched;
+        List<MeasurementRead> together;
         if (choice.listed().isPresent()) {
             together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
-        } else if (together == null) {
+        } else {
             together = MeasurementRead.together(reads);
             if (reads.size() > 1 && limitsMeasurements()) {
                 RowOrder order = RowOrder.of(bound);
@@ -125,19 +107,13 @@ final class StoredSelect extends SelectRun {
         return rows(
                 inBatches
                         ? TimeBatches.of(
-                                (fetched == null ? reads : fetched).get(0),
-                                bound.select().ascending(),
-                                this::batch,
-                                ofGroup)
+                                reads.get(0), bound.select().ascending(), this::batch, ofGroup)
                         : stored.rows(group, ofGroup));
     }
 
     private OrderedRows batch(MeasurementRead read, QueryContext ofBatch) {
         StoredGroups some = new StoredGroups(bound, ofBatch);
-        boolean asked = fetched != null && batches == 0;
-        batches++;
-        List<MeasurementRead> few =
-                asked ? List.of(read) : new RowFetch(shards, ofBatch).of(List.of(read), rowsMax);
+        List<MeasurementRead> few = new RowFetch(shards, ofBatch).of(List.of(read), rowsMax);
         Iterator<GroupKey> keys = some.begin(few, GroupChoice.ALL, false, plain, shards);
         return keys.hasNext() ? some.rows(keys.next(), ofBatch) : some.merged(List.of());
     }

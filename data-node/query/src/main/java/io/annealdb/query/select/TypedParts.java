@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Binds a SELECT to the measurements of its FROM, each in the types of its own fields. Where the
@@ -32,9 +33,11 @@ record TypedParts(
         boolean copies,
         MeasurementRead.Budget budget) {
     /**
+     * @param notes takes what the client is to know beside the answer
      * @throws QueryException if the statement goes with no measurement
      */
-    List<SelectPlan.Part> of(List<FoundMeasurement> found, QueryContext context) {
+    List<SelectPlan.Part> of(
+            List<FoundMeasurement> found, QueryContext context, Consumer<String> notes) {
         LeftOut leftOut = new LeftOut();
         List<List<FoundMeasurement>> alike = new TypeParts(copies).of(found);
         boolean alone = alike.size() == 1;
@@ -59,7 +62,7 @@ record TypedParts(
             parts.add(new SelectPlan.Part(bound, own, reads(some, types, context)));
             look(some, types, asStored, leftOut);
         }
-        leftOut.report(context::note);
+        leftOut.report(notes);
         return parts;
     }
 

@@ -1,13 +1,12 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.Iterators;
-import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import java.util.List;
 
 /** The answer to some outputs of a statement, with null in all its other columns. */
-final class WidenedResult implements QueryResult {
-    private final QueryResult narrow;
+final class WidenedResult implements SelectResult {
+    private final SelectResult narrow;
     private final List<String> columns;
     private final List<Integer> outputs;
 
@@ -15,10 +14,15 @@ final class WidenedResult implements QueryResult {
      * @param columns of the whole statement, time first
      * @param outputs the index that each output of the narrow answer has in the whole statement
      */
-    WidenedResult(QueryResult narrow, List<String> columns, List<Integer> outputs) {
+    WidenedResult(SelectResult narrow, List<String> columns, List<Integer> outputs) {
         this.narrow = narrow;
         this.columns = List.copyOf(columns);
         this.outputs = outputs;
+    }
+
+    @Override
+    public void readAhead() {
+        narrow.readAhead();
     }
 
     @Override

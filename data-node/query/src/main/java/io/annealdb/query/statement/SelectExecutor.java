@@ -5,6 +5,8 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.exec.Assumptions;
+import io.annealdb.query.exec.OutdatedPlanException;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.select.SelectStart;
 import java.util.List;
@@ -27,12 +29,16 @@ public final class SelectExecutor {
      * @throws QueryException with InfluxDB's text
      */
     public QueryResult execute(SelectStatement statement, QueryContext context) {
-        return new SelectStart(shards, context).begin(statement, true);
+        try {
+            return new SelectStart(shards, Assumptions.of(shards), context).begin(statement);
+        } catch (OutdatedPlanException e) {
+            return prepare(statement, context);
+        }
     }
 
-    /** As {@link #execute}, but totals are computed only once the result is read. */
+    /** As {@link #execute}, but assumes nothing, and reads no rows before the result is read. */
     public QueryResult prepare(SelectStatement statement, QueryContext context) {
-        return new SelectStart(shards, context).begin(statement, false);
+        return new SelectStart(shards, Assumptions.none(shards), context).begin(statement);
     }
 
     /**
@@ -42,7 +48,7 @@ public final class SelectExecutor {
      */
     public QueryResult explain(SelectStatement statement, QueryContext context) {
         List<Object[]> lines =
-                new SelectStart(shards, context)
+                new SelectStart(shards, Assumptions.none(shards), context)
                         .explain(statement).stream().map(line -> new Object[] {line}).toList();
         return QueryResult.of(List.of(ResultSeries.table(null, List.of("QUERY PLAN"), lines)));
     }

@@ -10,28 +10,21 @@ import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
-import io.annealdb.points.Each;
-import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
-import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -44,7 +37,7 @@ final class ClusterShards {
     private final Peers peers;
     private final OwnerChoice owners;
     private final Executor helpers;
-    private final KnownFields fields = new KnownFields(Runtime.getRuntime().maxMemory() / 64);
+    private final KnownNames known = new KnownNames(Runtime.getRuntime().maxMemory() / 48);
 
     /**
      * @param own this node's copies
@@ -76,12 +69,6 @@ final class ClusterShards {
     private final class Catalog implements ShardCatalog {
         private final ShardReadings readings;
 
-        /** Whether a shard was opened that is read on a peer: only then are known fields used. */
-        private boolean readsElsewhere;
-
-        /** Of the measurement that was asked about last; null before the first. */
-        private KnownFields.OfMeasurement known;
-
         Catalog(ShardReadings readings) {
             this.readings = readings;
         }
@@ -102,9 +89,7 @@ final class ClusterShards {
                         group.range().start() <= maxTime && minTime < group.range().end();
                 for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
                     if (readings.mode() == ReadMode.CLUSTER) {
-                        List<NodeId> order = owners.order(shard);
-                        readsElsewhere |= order.indexOf(self) != 0;
-                        sources.add(anyOwner(group.range(), shard, order, readings));
+                        sources.add(anyOwner(group.range(), shard, owners.order(shard), readings));
                     } else if (shard.owner(self).isPresent()) {
                         sources.add(ownCopy(group.range(), shard, readings));
                     }
@@ -114,50 +99,9 @@ final class ClusterShards {
         }
 
         @Override
-        public <A> void ask(
-                List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
-            if (!readsElsewhere
-                    || !(question instanceof Question.OfColumns<A> columns)
-                    || columns.measurement().isEmpty()) {
-                askAll(shards, question, each);
-                return;
-            }
-            KnownFields.OfMeasurement noted = known(columns.measurement());
-            try {
-                askAll(
-                        shards,
-                        question,
-                        (shard, answer) ->
-                                each.accept(shard, noted.note(id(shard), columns, answer)));
-            } finally {
-                noted.keep();
-            }
-        }
-
-        private KnownFields.OfMeasurement known(String measurement) {
-            if (known == null || !known.name().equals(measurement)) {
-                known = fields.of(measurement);
-            }
-            return known;
-        }
-
-        private static ShardId id(ShardSource shard) {
-            return ((FailoverShardSource) shard).id();
-        }
-
-        private <A> void askAll(
-                List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
-            List<FailoverShardSource> left = Each.map(shards, FailoverShardSource.class::cast);
-            Object taking = new Object();
-            BiConsumer<ShardSource, A> oneByOne =
-                    (shard, answer) -> {
-                        synchronized (taking) {
-                            each.accept(shard, answer);
-                        }
-                    };
-            while (!left.isEmpty()) {
-                left = askOwners(left, question, oneByOne);
-            }
+        public void ask(List<Inquiry<?>> inquiries) {
+            OwnersInquiry.askAll(
+                    inquiries, new OwnersInquiry.Nodes(self, own, peers, helpers), readings);
         }
 
         @Override
@@ -181,15 +125,8 @@ final class ClusterShards {
         }
 
         @Override
-        public Optional<Map<String, Set<FieldType>>> fieldsBefore(
-                ShardSource shard, String measurement) {
-            return known(measurement).fields(id(shard));
-        }
-
-        @Override
-        public Optional<Question.MeasurementColumns> columnsBefore(
-                ShardSource shard, String measurement) {
-            return known(measurement).columns(id(shard));
+        public Optional<KnownNames> knownNames() {
+            return Optional.of(known);
         }
 
         @Override
@@ -205,84 +142,6 @@ final class ClusterShards {
                             .distinct()
                             .count()
                     < 2;
-        }
-
-        /** Asks this node's copies, and shards that have no whole owner. */
-        private <A> void askHere(
-                List<FailoverShardSource> shards,
-                Question<A> question,
-                BiConsumer<ShardSource, A> each) {
-            Set<ShardId> answered = new HashSet<>();
-            if (question instanceof Question.Merged<A> merged && shards.size() > 1) {
-                List<ShardId> ids =
-                        Each.map(
-                                Each.filter(shards, shard -> self.equals(shard.wholeOwner())),
-                                FailoverShardSource::id);
-                own.askMerged(ids, merged.names().ofShards(shards.size()), readings.query()::check)
-                        .ifPresent(
-                                union -> {
-                                    answered.addAll(union.shards());
-                                    each.accept(shards.get(0), union.answer());
-                                });
-            }
-            for (FailoverShardSource shard : shards) {
-                if (!answered.contains(shard.id())) {
-                    each.accept(shard, shard.ask(question));
-                }
-            }
-        }
-
-        /**
-         * Asks peers while this node's own copies are read.
-         *
-         * @return the shards of which another owner must be asked
-         */
-        private <A> List<FailoverShardSource> askOwners(
-                List<FailoverShardSource> shards,
-                Question<A> question,
-                BiConsumer<ShardSource, A> each) {
-            Map<NodeId, List<FailoverShardSource>> byOwner = new LinkedHashMap<>();
-            List<FailoverShardSource> here = new ArrayList<>();
-            for (FailoverShardSource shard : shards) {
-                NodeId owner = shard.wholeOwner();
-                if (owner == null || owner.equals(self)) {
-                    here.add(shard);
-                } else {
-                    byOwner.computeIfAbsent(owner, first -> new ArrayList<>()).add(shard);
-                }
-            }
-            if (byOwner.isEmpty()) {
-                askHere(here, question, each);
-                return List.of();
-            }
-            List<PeersShards<A>> sent = new ArrayList<>();
-            List<Callable<PeersShards<A>>> there = new ArrayList<>();
-            try {
-                byOwner.forEach(
-                        (owner, some) -> {
-                            PeersShards<A> ofPeer =
-                                    new PeersShards<>(peers.peer(owner), some, each);
-                            if (ofPeer.send(question)) {
-                                sent.add(ofPeer);
-                            } else {
-                                there.add(() -> ofPeer.ask(question, readings));
-                            }
-                        });
-                SharedWork<PeersShards<A>> asked = new SharedWork<>(there);
-                boolean idle = here.isEmpty() && sent.isEmpty();
-                for (int helper = idle ? 1 : 0; helper < there.size(); helper++) {
-                    helpers.execute(asked::help);
-                }
-                askHere(here, question, each);
-                sent.forEach(ofPeer -> ofPeer.receive(readings));
-                List<FailoverShardSource> refused = new ArrayList<>();
-                for (PeersShards<A> ofPeer : Iterables.concat(sent, asked.finish())) {
-                    refused.addAll(ofPeer.refused());
-                }
-                return refused;
-            } finally {
-                sent.forEach(PeersShards::close);
-            }
         }
     }
 

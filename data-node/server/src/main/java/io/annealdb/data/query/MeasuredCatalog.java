@@ -1,8 +1,9 @@
 package io.annealdb.data.query;
 
 import io.annealdb.points.Each;
-import io.annealdb.points.FieldType;
 import io.annealdb.points.ShardContent;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
@@ -14,9 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 
 /**
  * Measures what a statement reads of each shard, and changes nothing in how it reads them: every
@@ -50,16 +49,19 @@ final class MeasuredCatalog implements ShardCatalog {
 
     /** Shards that are asked together each get the time since the answer before theirs. */
     @Override
-    public <A> void ask(
-            List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
+    public void ask(List<Inquiry<?>> inquiries) {
         AtomicReference<Instant> since = new AtomicReference<>(clock.instant());
-        catalog.ask(
-                sources(shards),
-                question,
+        catalog.ask(Each.map(inquiries, inquiry -> measure(inquiry, since)));
+    }
+
+    private <A> Inquiry<A> measure(Inquiry<A> inquiry, AtomicReference<Instant> since) {
+        return new Inquiry<>(
+                sources(inquiry.shards()),
+                inquiry.question(),
                 (source, answer) -> {
                     MeasuredShard shard = measured.get(source);
                     shard.answered(answer, Duration.between(since.get(), clock.instant()));
-                    each.accept(shard, answer);
+                    inquiry.each().accept(shard, answer);
                     since.set(clock.instant());
                 });
     }
@@ -75,15 +77,8 @@ final class MeasuredCatalog implements ShardCatalog {
     }
 
     @Override
-    public Optional<Map<String, Set<FieldType>>> fieldsBefore(
-            ShardSource shard, String measurement) {
-        return catalog.fieldsBefore(source(shard), measurement);
-    }
-
-    @Override
-    public Optional<Question.MeasurementColumns> columnsBefore(
-            ShardSource shard, String measurement) {
-        return catalog.columnsBefore(source(shard), measurement);
+    public Optional<KnownNames> knownNames() {
+        return catalog.knownNames();
     }
 
     @Override

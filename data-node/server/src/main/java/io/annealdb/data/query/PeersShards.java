@@ -44,6 +44,11 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
 
     void receive(ShardReadings readings) {
         try {
+            if (!readings.reachable(peer.node())) {
+                // It was waited for in vain with another question.
+                throw new PeerException(
+                        peer.node(), PeerException.Kind.TIMED_OUT, "does not answer");
+            }
             readings.query()
                     .call(
                             () -> {

@@ -161,4 +161,33 @@ class PeersAreAskedOnceTest {
         assertThat(away.calls).isEqualTo(1);
         assertThat(cluster.exchanges).hasSizeLessThanOrEqualTo(3);
     }
+
+    @Test
+    void namesAreCheckedWhileRowsAreRead() throws Exception {
+        manyShards();
+        cluster.takesShortCalls = true;
+        List<String> first = cluster.run("SELECT * FROM /m/");
+        cluster.shortCalls.clear();
+
+        assertThat(cluster.run("SELECT * FROM /m/")).isNotEmpty().isEqualTo(first);
+
+        assertThat(cluster.shortCalls)
+                .as("fields, tags and rows of two peers")
+                .hasSize(12)
+                .map(event -> event.startsWith("received"))
+                .isSorted();
+    }
+
+    @Test
+    void aSilentPeerIsWaitedForOnceThoughItWasAskedSeveralThings() throws Exception {
+        manyShards();
+        cluster.takesShortCalls = true;
+        List<String> first = cluster.run("SELECT * FROM /m/");
+        cluster.shortCalls.clear();
+        copy(new NodeId(2)).unreachable = true;
+
+        assertThat(cluster.run("SELECT * FROM /m/")).isEqualTo(first);
+
+        assertThat(cluster.shortCalls).containsOnlyOnce("received from 2");
+    }
 }

@@ -24,6 +24,7 @@ import io.annealdb.proto.RegisterDataNode;
 import io.annealdb.query.QueryLimits;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.Statement;
+import io.annealdb.query.exec.Question;
 import io.annealdb.query.grammar.InfluxQl;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -54,6 +55,11 @@ final class TestCluster implements ClusterView {
 
     /** Peers that were asked about several shards at once. */
     final List<NodeId> exchanges = new ArrayList<>();
+
+    /** Whether peers take short calls; what was sent and received that way, in order. */
+    boolean takesShortCalls;
+
+    final List<String> shortCalls = new ArrayList<>();
 
     final List<Deleted> deleted = new ArrayList<>();
     DeleteOutcome deleteOutcome = new DeleteOutcome.Deleted(1);
@@ -159,6 +165,12 @@ final class TestCluster implements ClusterView {
                             if (method.getName().equals("node")) {
                                 return node;
                             }
+                            if (takesShortCalls
+                                    && method.getName().equals("send")
+                                    && arguments[1] instanceof Question<?> question) {
+                                return Optional.of(
+                                        sent((Peer) proxy, (List<?>) arguments[0], question));
+                            }
                             if (method.isDefault()) {
                                 if (method.getName().equals("ask")
                                         && arguments[0] instanceof List) {
@@ -177,6 +189,20 @@ final class TestCluster implements ClusterView {
                                                 e.getCause().getMessage());
                             }
                         });
+    }
+
+    private <A> Peer.Sent<A> sent(Peer peer, List<?> shards, Question<A> question) {
+        shortCalls.add("sent to " + peer.node());
+        return new Peer.Sent<>() {
+            @Override
+            public void receive(Peer.Answers<A> answers) {
+                shortCalls.add("received from " + peer.node());
+                peer.ask(shards.stream().map(ShardId.class::cast).toList(), question, answers);
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     /** The rows of all series of all statements, as text; the warnings behind them. */

@@ -1,11 +1,9 @@
-package io.annealdb.data.query;
+package io.annealdb.query.exec;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.ShardId;
-import io.annealdb.query.exec.Question;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +12,10 @@ import java.util.SortedSet;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
-/**
- * The fields and tags that shards had when they were asked last. They may have others by now: who
- * uses them has the shard say so with its next answer. Any thread may use it.
- */
+/** The fields and tags that shards had when they were asked last. Any thread may use it. */
 final class KnownFields {
     /** Of the heap, about: for a shard of a measurement, and for a name that shards share. */
-    private static final int SHARD_BYTES = 48;
+    private static final int SHARD_BYTES = 64;
 
     private static final int NAME_BYTES = 128;
     private static final int MEASUREMENT_BYTES = 512;
@@ -54,15 +49,11 @@ final class KnownFields {
             this.name = name;
         }
 
-        String name() {
-            return name;
-        }
-
-        synchronized Optional<Map<String, Set<FieldType>>> fields(ShardId shard) {
+        synchronized Optional<Map<String, Set<FieldType>>> fields(long shard) {
             return Optional.ofNullable(fields.shards.get(shard));
         }
 
-        synchronized Optional<Question.MeasurementColumns> columns(ShardId shard) {
+        synchronized Optional<Question.MeasurementColumns> columns(long shard) {
             SortedSet<String> known = tags.shards.get(shard);
             return known == null
                     ? Optional.empty()
@@ -74,7 +65,7 @@ final class KnownFields {
          *
          * @return the same answer with those that are kept, which compare by identity
          */
-        synchronized <A> A note(ShardId shard, Question.OfColumns<A> question, A answer) {
+        synchronized <A> A note(long shard, Question.OfColumns<A> question, A answer) {
             Question.MeasurementColumns now = question.columns(answer);
             return question.withColumns(
                     answer,
@@ -103,7 +94,7 @@ final class KnownFields {
 
     /** A value for each shard; equal ones are kept once. */
     private static final class ByShard<V> {
-        private final Map<ShardId, V> shards = new HashMap<>();
+        private final Map<Long, V> shards = new HashMap<>();
         private final Map<V, V> distinct = new HashMap<>();
         private final UnaryOperator<V> copy;
         private final ToIntFunction<V> names;
@@ -115,7 +106,7 @@ final class KnownFields {
         }
 
         /** Returns the one that is kept. */
-        V put(ShardId shard, V value) {
+        V put(long shard, V value) {
             if (!value.equals(last)) {
                 last = distinct.get(value);
             }

@@ -1,17 +1,15 @@
-package io.annealdb.data.query;
+package io.annealdb.query.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.ShardId;
-import io.annealdb.query.exec.Question;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class KnownFieldsTest {
-    private static final ShardId FIRST = new ShardId(1);
+    private static final long FIRST = 1;
 
     private final KnownFields known = new KnownFields(1 << 20);
 
@@ -26,7 +24,7 @@ class KnownFieldsTest {
     private void note(String measurement, int shards, int fields) {
         KnownFields.OfMeasurement noted = known.of(measurement);
         for (int shard = 1; shard <= shards; shard++) {
-            noted.note(new ShardId(shard), new Question.Fields(measurement), fields(fields));
+            noted.note(shard, new Question.Fields(measurement), fields(fields));
         }
         noted.keep();
     }

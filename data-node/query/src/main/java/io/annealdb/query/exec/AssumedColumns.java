@@ -1,0 +1,128 @@
+package io.annealdb.query.exec;
+
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The fields, and perhaps the tags, that each of some shards has of one measurement. */
+final class AssumedColumns implements Assumption {
+    private final KnownFields.OfMeasurement known;
+    private final Question.OfColumns<?> question;
+    private final Map<ShardSource, Question.MeasurementColumns> assumed = new LinkedHashMap<>();
+    private boolean changed;
+
+    /**
+     * @param question for the columns alone
+     */
+    AssumedColumns(KnownFields known, Question.OfColumns<?> question) {
+        this.known = known.of(question.measurement());
+        this.question = question;
+    }
+
+    /**
+     * Gives the columns of the shards that were asked before.
+     *
+     * @return asks the other shards
+     */
+    Inquiry<?> assume(List<ShardSource> shards, Consumer<Question.MeasurementColumns> each) {
+        List<ShardSource> unknown = new ArrayList<>();
+        for (ShardSource shard : shards) {
+            long id = shard.shard();
+            Optional<Question.MeasurementColumns> before =
+                    question.tags()
+                            ? known.columns(id)
+                            : known.fields(id).map(Question.MeasurementColumns::of);
+            if (before.isPresent()) {
+                assumed.put(shard, before.get());
+                each.accept(before.get());
+            } else {
+                unknown.add(shard);
+            }
+        }
+        return columnsOf(unknown, question, each);
+    }
+
+    private <A> Inquiry<A> columnsOf(
+            List<ShardSource> shards,
+            Question.OfColumns<A> asked,
+            Consumer<Question.MeasurementColumns> each) {
+        return comparing(shards, asked, (shard, answer) -> each.accept(asked.columns(answer)));
+    }
+
+    /** Keeps what shards have answered so far for later statements. */
+    void keep() {
+        known.keep();
+    }
+
+    boolean isEmpty() {
+        return assumed.isEmpty();
+    }
+
+    boolean isOfAny(List<ShardSource> shards) {
+        return Iterables.any(shards, assumed::containsKey);
+    }
+
+    @Override
+    public Inquiry<?> check() {
+        return columnsOf(List.copyOf(assumed.keySet()), question, columns -> {});
+    }
+
+    /**
+     * The check as a part of a read, which saves a message. Shards that are not read are asked for
+     * their columns alone, and {@code each} takes their answers too.
+     *
+     * @return empty if the shards are too many, or the answer has no place for the columns
+     */
+    <A> Optional<Inquiry<A>> checkWithin(
+            List<ShardSource> read, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+        if (assumed.size() > ShortRead.SHARDS_MAX) {
+            return Optional.empty();
+        }
+        Set<ShardSource> among = new HashSet<>(read);
+        // Those that are read come first: a peer of an earlier release reads all, until its
+        // allowance is used up.
+        List<ShardSource> all = new ArrayList<>(read);
+        for (ShardSource shard : assumed.keySet()) {
+            if (!among.contains(shard)) {
+                all.add(shard);
+            }
+        }
+        boolean alone = all.size() == read.size();
+        Question.OfColumns<A> both =
+                form.with(
+                        question.measurement(),
+                        question.tags(),
+                        alone ? new Allowance() : Allowance.spanning(read));
+        return both.tags() == question.tags()
+                ? Optional.of(comparing(all, both, each))
+                : Optional.empty();
+    }
+
+    private <A> Inquiry<A> comparing(
+            List<ShardSource> shards,
+            Question.OfColumns<A> asked,
+            BiConsumer<ShardSource, A> each) {
+        return new Inquiry<>(
+                shards,
+                asked,
+                (shard, answer) -> {
+                    A kept = known.note(shard.shard(), asked, answer);
+                    Question.MeasurementColumns before = assumed.get(shard);
+                    changed |= before != null && !before.equals(asked.columns(kept));
+                    each.accept(shard, kept);
+                });
+    }
+
+    @Override
+    public boolean holds() {
+        keep();
+        return !changed;
+    }
+}

@@ -1,0 +1,182 @@
+package io.annealdb.query.exec;
+
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Saves a statement the round trips of planning. What shards on other nodes have answered before
+ * ({@link KnownNames}) is assumed, and checked at the time of the next question that has to be
+ * asked: within its message if possible, else in one beside it. Nothing of the answer may be given
+ * before all is checked. For one statement and one thread.
+ *
+ * <pre>
+ *   plan with known names ─▶ first read ┬─ the names are the same ─▶ answer
+ *                            and checks ┴─ {@link OutdatedPlanException} ─▶ plan without assumptions
+ * </pre>
+ */
+public final class Assumptions {
+    private final ShardCatalog catalog;
+    private final List<Assumption> unchecked = new ArrayList<>();
+    private Optional<KnownNames> known;
+
+    private Assumptions(ShardCatalog catalog, Optional<KnownNames> known) {
+        this.catalog = catalog;
+        this.known = known;
+    }
+
+    /** Assumes what the catalog knows, until {@link #confirm}. */
+    public static Assumptions of(ShardCatalog catalog) {
+        return new Assumptions(catalog, catalog.knownNames());
+    }
+
+    /** Asks every question. */
+    public static Assumptions none(ShardCatalog catalog) {
+        return new Assumptions(catalog, Optional.empty());
+    }
+
+    /** Whether names may be assumed. */
+    public boolean areAllowed() {
+        return known.isPresent();
+    }
+
+    /** Whether something is assumed that is still to be checked. */
+    public boolean anyUnchecked() {
+        return !unchecked.isEmpty();
+    }
+
+    /** Where all copies are here, asking them costs less than finding out what has changed. */
+    private boolean areWorthIt(List<ShardSource> shards) {
+        return areAllowed() && Iterables.any(shards, catalog::isElsewhere);
+    }
+
+    /** Gives the columns of each shard. */
+    <A> void columns(
+            List<ShardSource> shards,
+            Question.OfColumns<A> question,
+            Consumer<Question.MeasurementColumns> each) {
+        if (!areWorthIt(shards)) {
+            ask(
+                    new Inquiry<>(
+                            shards,
+                            question,
+                            (shard, answer) -> each.accept(question.columns(answer))));
+            return;
+        }
+        AssumedColumns columns = new AssumedColumns(known.orElseThrow().columns(), question);
+        try {
+            ask(columns.assume(shards, each));
+        } finally {
+            columns.keep();
+        }
+        if (!columns.isEmpty()) {
+            unchecked.add(columns);
+        }
+    }
+
+    /** Gives parts of the names that shards have together. */
+    <A> void union(List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+        Question.Merged<A> merged = new Question.Merged<>(question);
+        Optional<KnownUnions.Key<A>> key =
+                areWorthIt(shards) ? KnownUnions.key(shards, question) : Optional.empty();
+        if (key.isEmpty()) {
+            ask(new Inquiry<>(shards, merged, (shard, part) -> each.accept(part)));
+            return;
+        }
+        KnownUnions unions = known.orElseThrow().unions();
+        Optional<KnownUnions.Union<A>> before = unions.find(key.get());
+        if (before.isPresent()) {
+            unchecked.add(new AssumedUnion<>(shards, question, before.get()));
+            before.get().parts().forEach(each);
+            return;
+        }
+        KnownUnions.Union<A> answers = unions.begin(key.get(), question.ofNothing());
+        ask(
+                new Inquiry<>(
+                        shards,
+                        merged,
+                        (shard, part) -> {
+                            answers.add(part);
+                            each.accept(part);
+                        }));
+        answers.keep();
+    }
+
+    /**
+     * Asks, and checks what is assumed meanwhile.
+     *
+     * @throws OutdatedPlanException if that does not hold
+     */
+    void ask(Inquiry<?> inquiry) {
+        if (!inquiry.shards().isEmpty()) {
+            askAndCheck(List.of(inquiry), null);
+        }
+    }
+
+    /**
+     * As {@link #ask}, for a read whose answer may have columns.
+     *
+     * @param each may take answers of other shards too
+     */
+    <A> void read(List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+        if (shards.isEmpty()) {
+            return;
+        }
+        for (Assumption assumption : unchecked) {
+            Optional<Inquiry<A>> both =
+                    assumption instanceof AssumedColumns columns && columns.isOfAny(shards)
+                            ? columns.checkWithin(shards, form, each)
+                            : Optional.empty();
+            if (both.isPresent()) {
+                askAndCheck(List.of(both.get()), assumption);
+                return;
+            }
+        }
+        ask(new Inquiry<>(shards, form.with("", false, new Allowance()), each));
+    }
+
+    /**
+     * Checks what is still assumed, before work that would be too much to be done twice.
+     *
+     * @throws OutdatedPlanException if it does not hold
+     */
+    void check() {
+        if (anyUnchecked()) {
+            askAndCheck(List.of(), null);
+        }
+    }
+
+    /** As {@link #check}; nothing is assumed from here on. */
+    public void confirm() {
+        known = Optional.empty();
+        check();
+    }
+
+    /**
+     * @param included the assumption that the inquiries check themselves; null if none
+     */
+    private void askAndCheck(List<Inquiry<?>> inquiries, Assumption included) {
+        if (unchecked.isEmpty()) {
+            catalog.ask(inquiries);
+            return;
+        }
+        List<Inquiry<?>> all = new ArrayList<>(inquiries);
+        for (Assumption assumption : unchecked) {
+            if (assumption != included) {
+                all.add(assumption.check());
+            }
+        }
+        catalog.ask(all);
+        boolean hold = true;
+        for (Assumption assumption : unchecked) {
+            hold &= assumption.holds();
+        }
+        unchecked.clear();
+        if (!hold) {
+            throw new OutdatedPlanException();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package io.annealdb.query.select;
+
+import io.annealdb.query.QueryResult;
+
+/** The answer to a SELECT, which can begin before it is asked for. */
+interface SelectResult extends QueryResult {
+    /** Reads what must be known before the first row, and gives nothing. */
+    void readAhead();
+}

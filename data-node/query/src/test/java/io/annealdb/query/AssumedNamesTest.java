@@ -131,6 +131,16 @@ class AssumedNamesTest {
     }
 
     @Test
+    void namesAreAssumedWhateverShareOfMemoryAStatementHas() {
+        read("SELECT * FROM /.*/", Contexts.withShare(ROOM));
+        int before = assuming.roundTrips();
+
+        read("SELECT * FROM /.*/", Contexts.withShare(ROOM / 2));
+
+        assertThat(assuming.roundTrips() - before).isEqualTo(1);
+    }
+
+    @Test
     void namesThatAreTooManyAreAskedForEachTime() {
         for (int i = 0; i < 3_000; i++) {
             assuming.write("db", "many" + i + " v=1 0");

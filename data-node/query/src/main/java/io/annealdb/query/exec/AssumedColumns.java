@@ -16,7 +16,9 @@ final class AssumedColumns implements Assumption {
     private final KnownFields.OfMeasurement known;
     private final Question.OfColumns<?> question;
     private final Map<ShardSource, Question.MeasurementColumns> assumed = new LinkedHashMap<>();
-    private boolean changed;
+
+    /** Never reset: a helper of a question that has failed may still take answers. */
+    private volatile boolean changed;
 
     /**
      * @param question for the columns alone
@@ -82,9 +84,6 @@ final class AssumedColumns implements Assumption {
      */
     <A> Optional<Inquiry<A>> checkWithin(
             List<ShardSource> read, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
-        if (assumed.size() > ShortRead.SHARDS_MAX) {
-            return Optional.empty();
-        }
         Set<ShardSource> among = new HashSet<>(read);
         // Those that are read come first: a peer of an earlier release reads all, until its
         // allowance is used up.
@@ -100,7 +99,7 @@ final class AssumedColumns implements Assumption {
                         question.measurement(),
                         question.tags(),
                         alone ? new Allowance() : Allowance.spanning(read));
-        return both.tags() == question.tags()
+        return both.tags() == question.tags() && all.size() <= ShortRead.SHARDS_MAX
                 ? Optional.of(comparing(all, both, each))
                 : Optional.empty();
     }
@@ -115,7 +114,9 @@ final class AssumedColumns implements Assumption {
                 (shard, answer) -> {
                     A kept = known.note(shard.shard(), asked, answer);
                     Question.MeasurementColumns before = assumed.get(shard);
-                    changed |= before != null && !before.equals(asked.columns(kept));
+                    if (before != null && !before.equals(asked.columns(kept))) {
+                        changed = true;
+                    }
                     each.accept(shard, kept);
                 });
     }

@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.ImmutableLongArray;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.Each;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.codec.PredicateCodec;
@@ -54,16 +55,17 @@ final class KnownUnions {
     static <A> Optional<Key<A>> key(List<ShardSource> shards, Question.Names<A> question) {
         Class<?> kind = question.getClass();
         if (question instanceof Question.FieldsByMeasurement fields) {
-            return key(shards, fields.where(), List.of(kind, fields.range()));
+            return key(shards, fields.where(), List.of(kind, place(fields.range())));
         }
         if (question instanceof Question.TagKeys keys) {
-            return key(shards, keys.where(), List.of(kind, keys.range()));
+            return key(shards, keys.where(), List.of(kind, place(keys.range())));
         }
         if (question instanceof Question.TagValues values) {
-            return key(shards, values.where(), List.of(kind, values.keys(), values.wanted()));
+            return key(
+                    shards, values.where(), List.of(kind, values.keys(), place(values.wanted())));
         }
         return question instanceof Question.Series series
-                ? key(shards, series.where(), List.of(kind, series.wanted()))
+                ? key(shards, series.where(), List.of(kind, place(series.wanted())))
                 : Optional.empty();
     }
 
@@ -76,6 +78,17 @@ final class KnownUnions {
         } catch (IllegalArgumentException tooLarge) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Without the size of a page, which shrinks as more queries run: a small answer is the same.
+     */
+    private static Optional<String> place(MeasurementRange range) {
+        return Optional.ofNullable(range.after());
+    }
+
+    private static Page.Wanted<?> place(Page.Wanted<?> wanted) {
+        return wanted.within(UNION_BYTES_MAX);
     }
 
     /**

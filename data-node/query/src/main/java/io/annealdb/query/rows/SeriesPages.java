@@ -22,12 +22,14 @@ import java.util.function.Consumer;
  */
 final class SeriesPages {
     private final SeriesPredicate where;
+    private final OpenShards shards;
     private final QueryContext context;
     private final Map<ShardSource, Page<SeriesKey>> firstPages = new HashMap<>();
 
     /** Asks all shards for their first page at once: where series are few, that is all. */
     SeriesPages(MeasurementRead read, OpenShards shards, QueryContext context) {
         this.where = read.series();
+        this.shards = shards;
         this.context = context;
         List<ShardSource> stored =
                 Each.map(
@@ -74,11 +76,11 @@ final class SeriesPages {
     private void forEachPaged(ShardSource shard, Consumer<SeriesKey> each) {
         Page<SeriesKey> page = firstPages.remove(shard);
         if (page == null) {
-            page = shard.ask(question(null, pageBytes(context)));
+            page = shards.ask(shard, question(null, pageBytes(context)));
         }
         page.names().forEach(each);
         while (page.more()) {
-            page = shard.ask(question(Iterables.getLast(page.names()), pageBytes(context)));
+            page = shards.ask(shard, question(Iterables.getLast(page.names()), pageBytes(context)));
             page.names().forEach(each);
         }
     }

@@ -29,9 +29,11 @@ public final class SelectExecutor {
      * @throws QueryException with InfluxDB's text
      */
     public QueryResult execute(SelectStatement statement, QueryContext context) {
+        QueryContext attempt = context.part();
         try {
-            return new SelectStart(shards, Assumptions.of(shards), context).begin(statement);
+            return new SelectStart(shards, Assumptions.of(shards), attempt).begin(statement);
         } catch (OutdatedPlanException e) {
+            attempt.room().close(); // with what its subqueries hold
             return prepare(statement, context);
         }
     }

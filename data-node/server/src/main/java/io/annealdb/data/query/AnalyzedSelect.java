@@ -35,7 +35,8 @@ final class AnalyzedSelect {
         long series = 0;
         long rows = 0;
         Instant planned;
-        try (QueryResult answer = new SelectExecutor(shards).execute(select, context)) {
+        // Without assumptions, whose check would make reading a part of planning.
+        try (QueryResult answer = new SelectExecutor(shards).prepare(select, context)) {
             planned = clock.instant();
             while (answer.hasNext()) {
                 Iterator<Object[]> each = answer.next().rows();

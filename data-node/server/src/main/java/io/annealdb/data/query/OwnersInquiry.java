@@ -103,7 +103,7 @@ final class OwnersInquiry<A> {
         byOwner.forEach(
                 (owner, some) -> {
                     PeersShards<A> ofPeer = new PeersShards<>(nodes.peers.peer(owner), some, each);
-                    if (ofPeer.send(question)) {
+                    if (ofPeer.send(question, readings)) {
                         sent.add(ofPeer);
                     } else {
                         calls.add(() -> ofPeer.ask(question, readings));

@@ -22,6 +22,7 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
     private final Map<ShardId, FailoverShardSource> open = new LinkedHashMap<>();
     private final Map<FailoverShardSource, PeerException> refusals = new LinkedHashMap<>();
     private Optional<Peer.Sent<A>> sent = Optional.empty();
+    private boolean reachableWhenSent;
 
     /**
      * @param each takes the answers, in the thread that asks
@@ -37,15 +38,16 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
      *
      * @return whether {@link #receive} is to follow; else {@link #ask} is
      */
-    boolean send(Question<A> question) {
+    boolean send(Question<A> question, ShardReadings readings) {
+        reachableWhenSent = readings.reachable(peer.node());
         sent = peer.send(List.copyOf(open.keySet()), question);
         return sent.isPresent();
     }
 
     void receive(ShardReadings readings) {
         try {
-            if (!readings.reachable(peer.node())) {
-                // It was waited for in vain with another question.
+            if (reachableWhenSent && !readings.reachable(peer.node())) {
+                // It was waited for in vain with another question of the same time.
                 throw new PeerException(
                         peer.node(), PeerException.Kind.TIMED_OUT, "does not answer");
             }

@@ -49,9 +49,13 @@ final class JobPromise {
         this.hopTimeout = hopTimeout;
     }
 
-    /** Notes what a shard's ring will rest on. */
-    void looked(RepairJob job, ShardId shard, Gathering gathering) {
-        grounds.put(shard, ground(job, gathering));
+    /**
+     * Notes what a shard's ring will rest on.
+     *
+     * @param owners those of them that were not asked count as live
+     */
+    void looked(RepairJob job, ShardId shard, OwnerSet owners, Gathering gathering) {
+        grounds.put(shard, ground(job, owners, gathering));
     }
 
     /** Before the first hop of this run; what an earlier leader has promised stands. */
@@ -74,7 +78,7 @@ final class JobPromise {
     /** Once the roots of a shard are gathered again. */
     void heard(RepairJob job, ShardId shard, Gathering gathering)
             throws JournalUnavailableException {
-        Ground now = ground(job, gathering);
+        Ground now = ground(job, gathering.owners(), gathering);
         Ground before = grounds.put(shard, now);
         if (before == null) {
             return;
@@ -93,14 +97,15 @@ final class JobPromise {
         }
     }
 
-    private Ground ground(RepairJob job, Gathering gathering) {
+    private Ground ground(RepairJob job, OwnerSet owners, Gathering gathering) {
         Set<NodeId> broken = new TreeSet<>(gathering.with(ReplicaHealth.MISSING));
         broken.addAll(gathering.with(ReplicaHealth.DAMAGED));
+        broken.removeAll(owners.coming()); // they have had nothing to lose
         long bytes =
                 gathering.roots().values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
-        int live = gathering.live().size();
+        int live = owners.owners().size() - gathering.absent().size();
         return new Ground(
-                gathering.owners(),
+                owners,
                 new TreeSet<>(gathering.absent()),
                 broken,
                 live < 2

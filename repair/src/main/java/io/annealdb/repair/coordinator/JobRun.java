@@ -9,12 +9,12 @@ import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.roots.GatherOrder;
 import io.annealdb.repair.roots.Gathering;
 import io.annealdb.repair.roots.PlannedRoots;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +30,11 @@ public final class JobRun {
     private static final int GATHER_SHARDS_MAX = 64;
 
     private final RingTools tools;
-    private final Set<ShardId> askedTogether = new HashSet<>();
+
+    /** Places among the job's shards: those before the first were looked at together. */
+    private int looked;
+
+    private int current;
     private ShardRing ring; // null between shards
 
     JobRun(RingTools tools) {
@@ -76,40 +80,60 @@ public final class JobRun {
 
     private boolean work(RepairJob job) throws JournalUnavailableException, InterruptedException {
         if (ring == null || ring.ended()) {
-            List<ShardRepair> left =
-                    job.shards().stream().filter(shard -> !shard.finished()).toList();
-            if (left.isEmpty()) {
+            if (looked < job.shards().size() && endThoseEqual(job)) {
+                return true;
+            }
+            Optional<ShardRepair> next = nextUnfinished(job.shards());
+            if (next.isEmpty()) {
                 finish(job);
                 return stop();
             }
-            if (left.stream().anyMatch(repair -> !askedTogether.contains(repair.shard()))) {
-                endThoseEqual(job, left);
-                return true;
-            }
             tools.promise().state(job);
-            ring = new ShardRing(tools, left.get(0));
+            ring = new ShardRing(tools, next.get());
         }
         ring.step(job);
         return true;
     }
 
-    /** Most shards are equal: one call an owner settles many of them. */
-    private void endThoseEqual(RepairJob job, List<ShardRepair> left)
+    /** Goes on where it was: a job may have tens of thousands. */
+    private Optional<ShardRepair> nextUnfinished(List<ShardRepair> shards) {
+        while (current < shards.size() && shards.get(current).finished()) {
+            current++;
+        }
+        return current < shards.size() ? Optional.of(shards.get(current)) : Optional.empty();
+    }
+
+    /**
+     * Most shards are equal: one call an owner settles many of them. An owner that comes is not
+     * asked: it would have to make its copies of all, long before their rings.
+     *
+     * @return false if none was left to look at
+     */
+    private boolean endThoseEqual(RepairJob job)
             throws JournalUnavailableException, InterruptedException {
-        List<ShardRepair> next =
-                left.stream()
-                        .filter(repair -> !askedTogether.contains(repair.shard()))
-                        .limit(GATHER_SHARDS_MAX)
-                        .toList();
+        List<ShardRepair> next = new ArrayList<>();
+        while (looked < job.shards().size() && next.size() < GATHER_SHARDS_MAX) {
+            ShardRepair repair = job.shards().get(looked++);
+            if (!repair.finished()) {
+                next.add(repair);
+            }
+        }
+        if (next.isEmpty()) {
+            return false;
+        }
+        Map<ShardId, OwnerSet> owners = new HashMap<>();
         Map<ShardId, OwnerSet> asked = new LinkedHashMap<>();
         for (ShardRepair repair : next) {
-            askedTogether.add(repair.shard());
             tools.shards()
                     .ownersOf(repair.shard())
-                    .ifPresent(owners -> asked.put(repair.shard(), owners));
+                    .ifPresent(
+                            all -> {
+                                owners.put(repair.shard(), all);
+                                asked.put(repair.shard(), all.withoutComing());
+                            });
         }
         // Shards that are moved get a ring each: a fence would only cost their owners fsyncs here.
-        boolean allMove = asked.values().stream().noneMatch(owners -> owners.leaving().isEmpty());
+        boolean allMove = owners.values().stream().allMatch(OwnerSet::changes);
         long at = allMove ? 0 : tools.shards().watermark().at();
         Map<ShardId, Gathering> gathered =
                 tools.gatherer().gather(GatherOrder.of(job.name(), at, asked));
@@ -117,15 +141,16 @@ public final class JobRun {
         for (ShardRepair repair : next) {
             Gathering answer = gathered.get(repair.shard());
             if (answer != null) {
-                // Else the ring looks first whether it may begin, or whether an owner may go.
-                if (PlannedRoots.areMet(repair.plannedRoots(), answer.roots())
-                        && answer.owners().leaving().isEmpty()) {
+                OwnerSet all = owners.get(repair.shard());
+                // Else the ring looks first whether it may begin, or whether owners may change.
+                if (PlannedRoots.areMet(repair.plannedRoots(), answer.roots()) && !all.changes()) {
                     answers.put(repair, answer);
                 }
-                tools.promise().looked(job, repair.shard(), answer);
+                tools.promise().looked(job, repair.shard(), all, answer);
             }
         }
         tools.equalShards().end(job, answers, tools.gatherer().bytes());
+        return true;
     }
 
     private void finish(RepairJob job) throws JournalUnavailableException {

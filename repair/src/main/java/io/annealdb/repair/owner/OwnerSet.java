@@ -26,4 +26,15 @@ public record OwnerSet(long epoch, List<NodeId> owners, Set<NodeId> coming, Set<
     public boolean stays(NodeId owner) {
         return owners.contains(owner) && !coming.contains(owner) && !leaving.contains(owner);
     }
+
+    /** Whether an owner is to come or to go. */
+    public boolean changes() {
+        return !coming.isEmpty() || !leaving.isEmpty();
+    }
+
+    /** Those that have served so far; all of them if none has. */
+    public OwnerSet withoutComing() {
+        List<NodeId> served = owners.stream().filter(owner -> !coming.contains(owner)).toList();
+        return served.isEmpty() ? this : new OwnerSet(epoch, served, Set.of(), leaving);
+    }
 }

@@ -189,4 +189,37 @@ class OwnersComeAndGoTest {
         cluster.run();
         assertThat(cluster.script).first().isEqualTo("hop 1→2 sent 1");
     }
+
+    @Test
+    void anOwnerThatComesIsNotAskedBeforeItsRing() throws Exception {
+        TestCluster cluster = RepairCoordinatorTest.threeThatDiffer();
+        cluster.coming = Set.of(new NodeId(3));
+        cluster.startJob(1, false);
+        JobRun run = cluster.coordinator().begin(1);
+        int[] asked = {0};
+        cluster.whileAsked(() -> asked[0]++);
+        while (asked[0] == 0) {
+            run.step();
+        }
+        assertThat(asked[0]).isEqualTo(2);
+    }
+
+    @Test
+    void theEmptyCopyOfAnOwnerThatComesIsNoLossToThePromise() {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.write(0, 100, 1, 2);
+        cluster.copy(3).become(ReplicaHealth.MISSING);
+        cluster.startJob(1, false);
+        cluster.run();
+        List<String> ofThreeOwners = List.copyOf(cluster.promises);
+
+        cluster.promises.clear();
+        cluster.copy(3).become(ReplicaHealth.MISSING);
+        cluster.write(100, 101, 1, 2);
+        cluster.coming = Set.of(new NodeId(3));
+        cluster.startJob(1, false);
+
+        assertThat(cluster.run().certified()).isTrue();
+        assertThat(cluster.promises).hasSize(1).isEqualTo(ofThreeOwners);
+    }
 }

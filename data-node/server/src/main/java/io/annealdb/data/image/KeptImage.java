@@ -147,11 +147,15 @@ final class KeptImage implements Closeable {
         if (closed) {
             return; // the folder may be another process's by now
         }
-        if (log != null && !log.broken() && newest.version() > image.version()) {
-            byte[] change = newest.changeSince(image).toByteArray();
-            log.force(log.append(RecordFile.record(CHANGE, change)));
-            image = newest;
-            if (log.size() - changesFrom <= Math.max(changesFrom, CHANGES_BYTES_LEAST)) {
+        if (log != null && !log.broken()) {
+            if (newest.version() > image.version()) {
+                byte[] change = newest.changeSince(image).toByteArray();
+                log.force(log.append(RecordFile.record(CHANGE, change)));
+                image = newest;
+            }
+            // It may be given twice: it is there before its listeners have taken it.
+            if (newest == image
+                    && log.size() - changesFrom <= Math.max(changesFrom, CHANGES_BYTES_LEAST)) {
                 return;
             }
         }

@@ -16,12 +16,11 @@ import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardSpec;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -32,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * its folder never held is new, and made at once, so that the folder's own list names it before
  * anything in it is acknowledged; but if meta knows that this node has held it, it was lost with
  * another folder, or since an older copy of this one was put back, and is missing (rules.md O2);
- * one that this node is to be filled with begins as missing. What is not to be here any more is for
+ * one that this node is to be filled with begins as missing, when it is first needed: each takes
+ * five fsyncs, and a drain brings thousands in one image. What is not to be here any more is for
  * {@link UnownedShards}, and is found again should meta bring it back. Any thread may use it.
  */
 public final class OwnedShards {
@@ -45,9 +45,6 @@ public final class OwnedShards {
     interface Late {
         LateOutcome into(Shard shard) throws IOException;
     }
-
-    /** Each takes five fsyncs, and a drain brings thousands in one image; writes wait for that. */
-    private static final int FILLED_AT_ONCE = 4;
 
     private final Engine engine;
     private final NodeId self;
@@ -66,15 +63,10 @@ public final class OwnedShards {
     private boolean reopened;
 
     /**
-     * Whether a shard was opened since all were looked at, or one was left that meta has dropped.
+     * Held shards that the followed image may not have: opened by another image, gone from this
+     * one, or not dropped for a failure. So an image costs what has changed, not what is held.
      */
-    private volatile boolean dropsUnchecked;
-
-    /** Shards that are to be filled here, and have no folders yet. Who needs one makes it. */
-    private final Deque<ShardId> toFill = new ArrayDeque<>();
-
-    /** The last image that has placed shards here, also if some could not be opened. */
-    private ClusterImage taken = ClusterImage.EMPTY;
+    private final Set<ShardId> mayBeDropped = ConcurrentHashMap.newKeySet();
 
     /**
      * @param rpcAddress that this process advertises
@@ -111,7 +103,7 @@ public final class OwnedShards {
             }
             return isLost(image, place) ? engine.openAsMissing(spec) : engine.openOrCreate(spec);
         } finally {
-            dropsUnchecked = true;
+            mayBeDropped.add(spec.id());
         }
     }
 
@@ -161,18 +153,14 @@ public final class OwnedShards {
      * @return whether {@link #followMore} must be called from now on
      */
     public synchronized boolean follow(ClusterImage image) {
-        boolean before = hasMore();
+        boolean wasDropping = dropping.isPresent();
         dropping = Optional.empty();
-        take(image);
-        return hasMore() && !before;
-    }
-
-    private boolean hasMore() {
-        return dropping.isPresent() || !toFill.isEmpty();
+        take(image, wasDropping);
+        return dropping.isPresent() && !wasDropping;
     }
 
     /**
-     * Drops some more of very many shards, and makes some more of those to be filled.
+     * Drops some more of very many shards.
      *
      * @return whether it must be called again
      */
@@ -180,15 +168,7 @@ public final class OwnedShards {
         Optional<ClusterImage> image = dropping;
         dropping = Optional.empty();
         image.ifPresent(this::drop);
-        for (int made = 0; made < FILLED_AT_ONCE && !toFill.isEmpty(); made++) {
-            Optional<ShardPlace> place =
-                    taken.shard(toFill.remove())
-                            .filter(some -> some.shard().owner(self).isPresent());
-            if (place.isPresent() && !opens(taken, place.get())) {
-                followed = ClusterImage.EMPTY; // the next image has all looked at again
-            }
-        }
-        return hasMore();
+        return dropping.isPresent();
     }
 
     /**
@@ -235,7 +215,7 @@ public final class OwnedShards {
      * @return whether {@link #followMore} must be called from now on
      */
     public synchronized boolean dropReopened() {
-        if (!reopened || followed.version() == 0 || hasMore()) {
+        if (!reopened || followed.version() == 0 || dropping.isPresent()) {
             return false;
         }
         reopened = false;
@@ -243,13 +223,9 @@ public final class OwnedShards {
         return dropping.isPresent();
     }
 
-    private void take(ClusterImage image) {
+    private void take(ClusterImage image, boolean wasDropping) {
         ClusterImage before = engine.unopened().isEmpty() ? followed : ClusterImage.EMPTY;
         followed = ClusterImage.EMPTY;
-        taken = ClusterImage.EMPTY;
-        if (before.version() == 0) {
-            toFill.clear(); // all are looked at again
-        }
         supersession.follow(image);
         Optional<String> superseded = superseded();
         if (superseded.isPresent() || image.dataNode(self).isEmpty()) {
@@ -257,18 +233,12 @@ public final class OwnedShards {
                     "{}", superseded.orElse("Node " + self + " is not in the cluster's metadata."));
             return;
         }
-        taken = image;
         List<ShardPlace> placed = placedSince(before, image);
         begin(image, placed);
         boolean opened = true;
-        int filled = 0;
         for (ShardPlace place : placed) {
             ShardId id = place.shard().id();
-            if (isFilledAt(self, image, id)
-                    && engine.spec(id).isEmpty()
-                    && ++filled > FILLED_AT_ONCE) {
-                toFill.add(id);
-            } else {
+            if (!isFilledAt(self, image, id) || holds(id)) {
                 opened &= opens(image, place);
             }
         }
@@ -278,8 +248,9 @@ public final class OwnedShards {
                         .toList()
                         .equals(image.databases().stream().map(DatabaseInfo::id).toList());
         if (before.version() == 0
+                || wasDropping
                 || !sameDatabases
-                || mayHoldDropped(before, image)
+                || holdsDropped(before, image)
                 || unowned.removeSetAside(image)) {
             drop(image);
         }
@@ -299,24 +270,16 @@ public final class OwnedShards {
         }
     }
 
-    /**
-     * Orphans wait for their turn too, so the count differs for as long as shards move away. That
-     * alone is no reason to look at all shards for each image.
-     */
-    private boolean mayHoldDropped(ClusterImage before, ClusterImage image) {
-        return (dropsUnchecked || hasLostShards(before, image))
-                && engine.specs().size() != image.copiesOn(self);
-    }
-
-    private static boolean hasLostShards(ClusterImage before, ClusterImage image) {
-        List<ShardId> changed = new ArrayList<>();
+    private boolean holdsDropped(ClusterImage before, ClusterImage image) {
         GroupChanges.between(
                 before,
                 image,
                 (database, policy, gone, come) ->
-                        gone.ifPresent(
-                                group -> group.shards().forEach(shard -> changed.add(shard.id()))));
-        return changed.stream().anyMatch(id -> image.shard(id).isEmpty());
+                        gone.stream()
+                                .flatMap(group -> group.shards().stream())
+                                .forEach(shard -> mayBeDropped.add(shard.id())));
+        mayBeDropped.removeIf(id -> image.shard(id).isPresent() || engine.spec(id).isEmpty());
+        return mayBeDropped.stream().anyMatch(image::hasDropped);
     }
 
     /** Makes what is new in one step on disk, however many shards a write has called for. */
@@ -385,10 +348,9 @@ public final class OwnedShards {
     }
 
     private void drop(ClusterImage image) {
-        dropsUnchecked = false;
         dropping = unowned.drop(image) ? Optional.of(image) : Optional.empty();
-        if (dropping.isPresent() || unowned.holdsDropped(image)) {
-            dropsUnchecked = true;
+        if (dropping.isEmpty()) {
+            mayBeDropped.addAll(unowned.heldThoughDropped(image));
         }
     }
 

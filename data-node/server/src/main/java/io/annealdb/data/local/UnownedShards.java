@@ -72,9 +72,9 @@ final class UnownedShards {
         return removeSetAside(image);
     }
 
-    /** Whether this node holds a shard that meta has dropped. */
-    boolean holdsDropped(ClusterImage image) {
-        return engine.specs().stream().anyMatch(spec -> image.hasDropped(spec.id()));
+    /** The shards that this node holds, and meta has dropped. */
+    List<ShardId> heldThoughDropped(ClusterImage image) {
+        return engine.specs().stream().map(ShardSpec::id).filter(image::hasDropped).toList();
     }
 
     /** False if the disk refuses: the next image is a reason to try again. */

@@ -195,4 +195,16 @@ class KeptImageTest {
         kept.keep(withGroups(image, 0, 1));
         assertThat(KeptImage.open(disk).image()).isEqualTo(image);
     }
+
+    @Test
+    void anImageThatIsKeptAlreadyCostsNothing() throws IOException {
+        KeptImage kept = KeptImage.open(disk);
+        ClusterImage image = withGroups(cluster(), 0, 10);
+        kept.keep(image);
+        long syncs = disk.syncs();
+
+        kept.keep(image);
+
+        assertThat(disk.syncs()).isEqualTo(syncs);
+    }
 }

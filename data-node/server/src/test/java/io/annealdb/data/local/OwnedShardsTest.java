@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.reflect.Reflection;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaRecord;
@@ -19,6 +20,7 @@ import io.annealdb.proto.OwnerStateProto;
 import io.annealdb.proto.RetentionPolicyProto;
 import io.annealdb.proto.ShardGroupProto;
 import io.annealdb.proto.ShardProto;
+import io.annealdb.storage.Engine;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
@@ -26,6 +28,8 @@ import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.engine.LocalEngine;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -113,25 +117,63 @@ class OwnedShardsTest {
     }
 
     @Test
-    void veryManyThatAreToBeFilledAreMadeAFewAtATime() throws IOException {
+    void thoseThatAreToBeFilledAreMadeWhenTheyAreNeeded() throws IOException {
         ImageProto.Builder many = fortyShards();
         for (ShardGroupProto.Builder group :
                 many.getDatabasesBuilder(0).getPoliciesBuilder(0).getGroupsBuilderList()) {
             group.getShardsBuilder(0).getOwnersBuilder(0).setState(OwnerStateProto.FILLING);
         }
         ClusterImage image = ClusterImage.fromProto(many.build());
-        assertThat(shards.follow(image)).isTrue();
-        assertThat(engine.shards()).hasSizeBetween(1, 9);
+        assertThat(shards.follow(image)).isFalse();
+        assertThat(engine.shards()).isEmpty();
         assertThat(shards.heldBelow(image)).as("new shards count as held meanwhile").isEqualTo(100);
-        Shard neededAtOnce = shards.open(image, image.shard(new ShardId(49)).orElseThrow());
-        while (shards.followMore()) {
-            assertThat(engine.shards()).hasSizeLessThan(40);
-        }
-        assertThat(engine.shards())
-                .hasSize(40)
-                .extracting(Shard::health)
-                .containsOnly(neededAtOnce.health())
-                .doesNotContain(ShardHealth.WHOLE);
+
+        Shard needed = shards.open(image, image.shard(new ShardId(49)).orElseThrow());
+
+        assertThat(needed.health()).isEqualTo(ShardHealth.MISSING);
+        assertThat(engine.shards()).hasSize(1);
+    }
+
+    @Test
+    void anImageThatDropsNothingHereCostsNoLookAtAllShards() throws IOException {
+        List<String> calls = new ArrayList<>();
+        Engine watched =
+                Reflection.newProxy(
+                        Engine.class,
+                        (proxy, method, arguments) -> {
+                            calls.add(method.getName());
+                            return method.invoke(engine, arguments);
+                        });
+        shards = new OwnedShards(watched, SELF, "here:1");
+        ImageProto.Builder many = fortyShards();
+        ShardProto.Builder moving =
+                many.getDatabasesBuilder(0)
+                        .getPoliciesBuilder(0)
+                        .getGroupsBuilder(0)
+                        .getShardsBuilder(0);
+        moving.getOwnersBuilder(0).setState(OwnerStateProto.FILLING);
+        ClusterImage image = ClusterImage.fromProto(many.build());
+        shards.follow(image);
+        shards.open(image, image.shard(new ShardId(10)).orElseThrow());
+        calls.clear();
+
+        moving.getOwnersBuilder(0).setState(OwnerStateProto.SERVING);
+        shards.follow(ClusterImage.fromProto(many.setVersion(8).build()));
+
+        assertThat(calls).isNotEmpty().doesNotContain("specs");
+    }
+
+    @Test
+    void aShardThatWasMadeByAnImageBeforeItsDropGoesWithTheNext() throws IOException {
+        ClusterImage before = image(0, 1);
+        ImageProto.Builder after = image(0).toProto().toBuilder();
+        shards.follow(ClusterImage.fromProto(after.setVersion(8).build()));
+        shards.open(before, before.shard(SHARD).orElseThrow());
+        assertThat(engine.shard(SHARD)).isPresent();
+
+        shards.follow(ClusterImage.fromProto(after.setVersion(9).build()));
+
+        assertThat(engine.shard(SHARD)).isEmpty();
     }
 
     private ImageProto.Builder fortyShards() {

@@ -60,6 +60,9 @@ record JobQueue(int operatorsMax, int backgroundMax) {
     }
 
     private static boolean meet(RepairJob one, RepairJob other) {
+        if (one.shards().size() > other.shards().size()) {
+            return meet(other, one);
+        }
         return one.shards().stream()
                 .filter(repair -> !repair.finished())
                 .flatMap(repair -> other.shard(repair.shard()).stream())

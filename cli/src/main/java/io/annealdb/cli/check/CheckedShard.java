@@ -8,6 +8,7 @@ import io.annealdb.cli.report.VerifiedReport;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.ShardInfo;
+import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.VerifyReply;
@@ -37,9 +38,10 @@ public final class CheckedShard {
      */
     public CheckReport.Shard beside(
             CheckReport.Shard compared, Optional<PointPage> page, boolean verify) {
-        ShardInfo shard = image.shard(new ShardId(compared.id())).orElseThrow().shard();
+        ShardPlace place = image.shard(new ShardId(compared.id())).orElseThrow();
+        ShardInfo shard = place.shard();
         List<NodeId> answering =
-                shard.ownerNodes().stream()
+                check.owners(place).stream()
                         .filter(
                                 node ->
                                         compared.unreachable() == null

@@ -36,30 +36,51 @@ public final class ClusterCheck {
 
     private final ClusterConnection connection;
     private final ClusterImage image;
+    private final CheckedOwners owners;
     private final long listPointsMax;
     private final Map<ShardId, ShardListing> listings = new HashMap<>();
     private final ReplicaCheck replicas = new ReplicaCheck(this::compare);
 
-    private ClusterCheck(ClusterConnection connection, ClusterImage image, long listPointsMax) {
+    private ClusterCheck(
+            ClusterConnection connection,
+            ClusterImage image,
+            CheckedOwners owners,
+            long listPointsMax) {
+        this.owners = owners;
         this.connection = connection;
         this.image = image;
         this.listPointsMax = listPointsMax;
     }
 
-    /** Counts what differs. */
+    /** Counts what differs. A copy that a move is still to make is none. */
     public static ClusterCheck counting(ClusterConnection connection, ClusterImage image) {
-        return new ClusterCheck(connection, image, 0);
+        return new ClusterCheck(
+                connection, image, new CheckedOwners(image, connection::image, false), 0);
     }
 
-    /** Counts, and lists the points. */
+    /** The same, and lists the points. */
     public static ClusterCheck listing(ClusterConnection connection, ClusterImage image) {
-        return listing(connection, image, ShardListing.POINTS_MAX);
+        return counting(connection, image).listingAnew();
     }
 
-    /** Counts, and lists so many points of a shard. */
-    public static ClusterCheck listing(
+    /** Of all owners that a repair would go through; lists so many points of a shard. */
+    public static ClusterCheck beforeRepair(
             ClusterConnection connection, ClusterImage image, long pointsMax) {
-        return new ClusterCheck(connection, image, pointsMax);
+        return new ClusterCheck(
+                connection, image, new CheckedOwners(image, connection::image, true), pointsMax);
+    }
+
+    private ClusterCheck listingAnew() {
+        return new ClusterCheck(connection, image, owners, listedMax());
+    }
+
+    /** Those whose copies are compared. */
+    List<NodeId> owners(ShardPlace place) {
+        return owners.of(place);
+    }
+
+    private OwnerRoots roots(List<ShardPlace> places) {
+        return OwnerRoots.gather(connection, image, places, owners::of);
     }
 
     private long listedMax() {
@@ -94,13 +115,13 @@ public final class ClusterCheck {
 
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
-        OwnerRoots roots = OwnerRoots.gather(connection, image, places);
+        OwnerRoots roots = roots(places);
         List<ShardCheck> checks = new ArrayList<>();
         List<ShardPlace> moving = new ArrayList<>();
         places.forEach(place -> checks.add(check(place, roots)));
         List<ShardPlace> different = different(places, checks);
         if (!different.isEmpty()) {
-            OwnerRoots again = OwnerRoots.gather(connection, image, different);
+            OwnerRoots again = roots(different);
             different.stream()
                     .filter(place -> !again.of(id(place)).equals(roots.of(id(place))))
                     .forEach(moving::add);
@@ -118,8 +139,8 @@ public final class ClusterCheck {
 
     /** What differs at this moment, with the points: those under way are told by their names. */
     private List<StandingDifference> look(List<ShardPlace> places) {
-        ClusterCheck look = listing(connection, image, listedMax());
-        OwnerRoots roots = OwnerRoots.gather(connection, image, places);
+        ClusterCheck look = listingAnew();
+        OwnerRoots roots = roots(places);
         List<StandingDifference> seen = new ArrayList<>();
         for (ShardPlace place : places) {
             ShardCheck check = look.check(place, roots);
@@ -139,7 +160,14 @@ public final class ClusterCheck {
     }
 
     private ShardCheck check(ShardPlace place, OwnerRoots roots) {
-        return replicas.check(id(place), place.shard().ownerNodes(), roots.of(id(place)));
+        try {
+            return replicas.check(id(place), owners.of(place), roots.of(id(place)));
+        } catch (StatusRuntimeException e) {
+            if (owners.haveChanged(place)) {
+                return check(place, roots);
+            }
+            throw e;
+        }
     }
 
     private HopDifference compare(ShardId shard, Hop pair) throws OwnerUnavailableException {

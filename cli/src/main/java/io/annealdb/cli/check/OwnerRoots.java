@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What the owners of some shards say of their copies, gathered at one moment.
@@ -23,9 +24,18 @@ public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard) {
     /** Asks each owner once for all its shards. */
     public static OwnerRoots gather(
             ClusterConnection connection, ClusterImage image, List<ShardPlace> places) {
+        return gather(connection, image, places, place -> place.shard().ownerNodes());
+    }
+
+    /** The same of some owners. */
+    static OwnerRoots gather(
+            ClusterConnection connection,
+            ClusterImage image,
+            List<ShardPlace> places,
+            Function<ShardPlace, List<NodeId>> asked) {
         Map<NodeId, List<ShardId>> wanted = new TreeMap<>();
         for (ShardPlace place : places) {
-            for (NodeId owner : place.shard().ownerNodes()) {
+            for (NodeId owner : asked.apply(place)) {
                 wanted.computeIfAbsent(owner, id -> new ArrayList<>()).add(place.shard().id());
             }
         }

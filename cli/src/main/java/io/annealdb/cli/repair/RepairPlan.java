@@ -73,7 +73,7 @@ public final class RepairPlan {
     public RepairReport plan(List<ShardPlace> places, Optional<NodeId> wanted, Instant now) {
         OwnerRoots roots = OwnerRoots.gather(connection, image, places);
         PlanDigest digest = new PlanDigest(places, roots, wanted);
-        ClusterCheck listing = ClusterCheck.listing(connection, image, pointsMax);
+        ClusterCheck listing = ClusterCheck.beforeRepair(connection, image, pointsMax);
         List<ShardCheck> checks = listing.check(places);
         List<RepairReport.Shard> shards = new ArrayList<>();
         Duration latest = Duration.ZERO;

@@ -58,6 +58,11 @@ final class JobPromise {
         grounds.put(shard, ground(job, owners, gathering));
     }
 
+    /** An owner has stepped back, as the job has planned: that is no reason for a new promise. */
+    void steppedBack(ShardId shard) {
+        grounds.remove(shard);
+    }
+
     /** Before the first hop of this run; what an earlier leader has promised stands. */
     void state(RepairJob job) throws JournalUnavailableException {
         if (stated) {

@@ -419,6 +419,7 @@ final class ShardRing {
         }
         rings = 0;
         steppedBack = true;
+        tools.promise().steppedBack(shard);
         stage = Stage.GATHERING;
         return true;
     }

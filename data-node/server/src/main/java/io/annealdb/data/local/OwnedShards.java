@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -66,7 +66,7 @@ public final class OwnedShards {
      * Held shards that the followed image may not have: opened by another image, gone from this
      * one, or not dropped for a failure. So an image costs what has changed, not what is held.
      */
-    private final Set<ShardId> mayBeDropped = ConcurrentHashMap.newKeySet();
+    private final Set<ShardId> mayBeDropped = new ConcurrentSkipListSet<>();
 
     /**
      * @param rpcAddress that this process advertises

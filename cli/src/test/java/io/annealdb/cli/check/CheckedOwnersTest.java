@@ -1,0 +1,79 @@
+package io.annealdb.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.image.ClusterImage;
+import io.annealdb.image.ShardPlace;
+import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
+import io.annealdb.proto.ImageProto;
+import io.annealdb.proto.OwnerProto;
+import io.annealdb.proto.OwnerStateProto;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CheckedOwnersTest {
+    private static final NodeId STAYS = new NodeId(1);
+    private static final NodeId GOES = new NodeId(2);
+    private static final NodeId COMES = new NodeId(3);
+
+    private final ClusterImage moving =
+            image(
+                    owner(STAYS, OwnerStateProto.SERVING),
+                    owner(GOES, OwnerStateProto.SERVING),
+                    owner(COMES, OwnerStateProto.FILLING));
+    private final ShardPlace place = moving.shard(new ShardId(1)).orElseThrow();
+
+    private static OwnerProto owner(NodeId node, OwnerStateProto state) {
+        return OwnerProto.newBuilder().setNodeId(node.value()).setState(state).build();
+    }
+
+    private static ClusterImage image(OwnerProto... owners) {
+        ImageProto.Builder image = ImageProto.newBuilder().setVersion(1).setNextShardId(2);
+        image.addDatabasesBuilder()
+                .setId(1)
+                .setName("db")
+                .addPoliciesBuilder()
+                .setName("autogen")
+                .setReplication(2)
+                .setGroupDuration(1_000_000)
+                .addGroupsBuilder()
+                .setId(1)
+                .setEnd(1_000_000)
+                .addShardsBuilder()
+                .setId(1)
+                .setGridWindows(64)
+                .setGridBuckets(64)
+                .addAllOwners(List.of(owners));
+        return ClusterImage.fromProto(image.build());
+    }
+
+    @Test
+    void aCopyThatIsStillToBeMadeCountsOnlyForARepair() {
+        assertThat(new CheckedOwners(moving, () -> moving, false).of(place))
+                .containsExactly(STAYS, GOES);
+        assertThat(new CheckedOwners(moving, () -> moving, true).of(place))
+                .containsExactly(STAYS, GOES, COMES);
+    }
+
+    @Test
+    void anOwnerThatHasGoneMeanwhileIsLeftOut() {
+        ClusterImage moved =
+                image(owner(STAYS, OwnerStateProto.SERVING), owner(COMES, OwnerStateProto.SERVING));
+        CheckedOwners owners = new CheckedOwners(moving, () -> moved, false);
+
+        assertThat(owners.haveChanged(place)).isTrue();
+
+        assertThat(owners.of(place)).containsExactly(STAYS);
+        assertThat(owners.haveChanged(place)).as("another refusal is a failure").isFalse();
+    }
+
+    @Test
+    void aShardThatWasDroppedMeanwhileHasNoOwners() {
+        CheckedOwners owners = new CheckedOwners(moving, () -> ClusterImage.EMPTY, false);
+
+        assertThat(owners.haveChanged(place)).isTrue();
+
+        assertThat(owners.of(place)).isEmpty();
+    }
+}

@@ -154,6 +154,9 @@ public interface Engine extends Closeable {
     /** Shards that were set aside, with the bytes that they take on disk. */
     Map<ShardId, Long> orphans() throws IOException;
 
+    /** The same without their sizes, for which each has to be measured once. */
+    Set<ShardId> orphanIds() throws IOException;
+
     /**
      * Drops what is left of a database without its shards: series and kept deletes. Does nothing if
      * it has a shard, which may have come back since the caller looked.

@@ -199,7 +199,11 @@ public final class OwnedShards {
     private boolean holds(ShardId id) {
         return engine.spec(id).isPresent()
                 || engine.dropped().contains(id)
-                || engine.unopened().keySet().stream().anyMatch(spec -> spec.id().equals(id));
+                || unopened().contains(id);
+    }
+
+    private Set<ShardId> unopened() {
+        return engine.unopened().keySet().stream().map(ShardSpec::id).collect(Collectors.toSet());
     }
 
     private boolean comesBackHere(ShardPlace dropped) {
@@ -224,7 +228,8 @@ public final class OwnedShards {
     }
 
     private void take(ClusterImage image, boolean wasDropping) {
-        ClusterImage before = engine.unopened().isEmpty() ? followed : ClusterImage.EMPTY;
+        Set<ShardId> unopened = unopened();
+        ClusterImage before = unopened.isEmpty() ? followed : ClusterImage.EMPTY;
         followed = ClusterImage.EMPTY;
         supersession.follow(image);
         Optional<String> superseded = superseded();
@@ -238,7 +243,8 @@ public final class OwnedShards {
         boolean opened = true;
         for (ShardPlace place : placed) {
             ShardId id = place.shard().id();
-            if (!isFilledAt(self, image, id) || holds(id)) {
+            boolean made = engine.spec(id).isPresent() || unopened.contains(id);
+            if (made || !isFilledAt(self, image, id)) {
                 opened &= opens(image, place);
             }
         }
@@ -336,8 +342,7 @@ public final class OwnedShards {
         if (image.dataNode(self).filter(this::isOwnFolder).isEmpty()) {
             return 0;
         }
-        Set<ShardId> unopened =
-                engine.unopened().keySet().stream().map(ShardSpec::id).collect(Collectors.toSet());
+        Set<ShardId> unopened = unopened();
         return image.shardsOf(self).stream()
                 .map(place -> place.shard().id())
                 .filter(id -> engine.spec(id).isEmpty() && !unopened.contains(id))

@@ -128,7 +128,7 @@ final class UnownedShards {
     private boolean dropOrphans(ClusterImage image, int most) {
         int removed = 0;
         try {
-            for (ShardId id : engine.orphans().keySet()) {
+            for (ShardId id : engine.orphanIds()) {
                 removed += dropOrphans(image, id) ? 1 : 0;
                 if (removed == most) {
                     return true;

@@ -483,6 +483,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public Set<ShardId> orphanIds() throws IOException {
+        return orphans.ids();
+    }
+
+    @Override
     public synchronized void dropEmptyDatabase(String database) throws IOException {
         removal.dropEmptyDatabase(database);
     }

@@ -4,7 +4,9 @@ import io.annealdb.points.ShardId;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Where shards lie that this node holds and does not own: {@code orphans/<shard>.<number>/data} and
@@ -46,6 +48,17 @@ final class OrphanFolders {
             root.forceFolder(to);
             root.forceFolder(from.substring(0, from.lastIndexOf('/')));
         }
+    }
+
+    Set<ShardId> ids() throws IOException {
+        Set<ShardId> all = new TreeSet<>();
+        for (String name : root.list(FOLDER)) {
+            long id = shardOf(name);
+            if (id > 0) {
+                all.add(new ShardId(id));
+            }
+        }
+        return all;
     }
 
     /** The bytes that each shard takes here. */

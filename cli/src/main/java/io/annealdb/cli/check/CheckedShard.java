@@ -64,7 +64,7 @@ public final class CheckedShard {
                 (node, reply) -> verified.add(VerifiedReport.of(NodeNames.of(image, node), reply)));
         List<String> silent =
                 answering.stream()
-                        .filter(node -> !replies.containsKey(node))
+                        .filter(node -> !replies.containsKey(node) && check.stillOwns(node, place))
                         .map(node -> NodeNames.of(image, node))
                         .toList();
         return compared.with(points, verified, silent);

@@ -79,6 +79,11 @@ public final class ClusterCheck {
         return owners.of(place);
     }
 
+    /** Of an owner that has refused or not answered: its shard may have moved just now. */
+    boolean stillOwns(NodeId node, ShardPlace place) {
+        return !owners.haveChanged(place) || owners.of(place).contains(node);
+    }
+
     private OwnerRoots roots(List<ShardPlace> places) {
         return OwnerRoots.gather(connection, image, places, owners::of);
     }

@@ -29,8 +29,18 @@ import java.util.stream.Collectors;
  * when owners come, die or lose something, and then it says why. For one thread.
  */
 final class JobPromise {
-    /** What a ring over a shard rests on. */
-    private record Ground(OwnerSet owners, Set<NodeId> away, Set<NodeId> broken, Duration ring) {}
+    /**
+     * What a ring over a shard rests on.
+     *
+     * @param bytes of its largest copy
+     */
+    private record Ground(OwnerSet owners, Set<NodeId> away, Set<NodeId> broken, long bytes) {
+        Ground with(Set<NodeId> gone, Set<NodeId> back) {
+            Set<NodeId> now = less(away, back);
+            owners.owners().stream().filter(gone::contains).forEach(now::add);
+            return new Ground(owners, now, broken, bytes);
+        }
+    }
 
     /** To find that no two owners of a shard answer, and to record it. */
     private static final Duration WITHOUT_RING = Duration.ofSeconds(1);
@@ -54,8 +64,8 @@ final class JobPromise {
      *
      * @param owners those of them that were not asked count as live
      */
-    void looked(RepairJob job, ShardId shard, OwnerSet owners, Gathering gathering) {
-        grounds.put(shard, ground(job, owners, gathering));
+    void looked(ShardId shard, OwnerSet owners, Gathering gathering) {
+        grounds.put(shard, ground(owners, gathering));
     }
 
     /** An owner has stepped back, as the job has planned: that is no reason for a new promise. */
@@ -83,7 +93,7 @@ final class JobPromise {
     /** Once the roots of a shard are gathered again. */
     void heard(RepairJob job, ShardId shard, Gathering gathering)
             throws JournalUnavailableException {
-        Ground now = ground(job, gathering.owners(), gathering);
+        Ground now = ground(gathering.owners(), gathering);
         Ground before = grounds.put(shard, now);
         if (before == null) {
             return;
@@ -91,6 +101,10 @@ final class JobPromise {
         if (!before.owners().equals(now.owners())) {
             promise(job, "the owners of shard " + shard + " changed");
         } else if (!before.away().equals(now.away())) {
+            // It holds for all their shards: else each of thousands would say it again.
+            Set<NodeId> gone = less(now.away(), before.away());
+            Set<NodeId> back = less(before.away(), now.away());
+            grounds.replaceAll((other, ground) -> ground.with(gone, back));
             promise(job, moved(before.away(), now.away()));
         } else if (!before.broken().containsAll(now.broken())) {
             promise(
@@ -102,26 +116,28 @@ final class JobPromise {
         }
     }
 
-    private Ground ground(RepairJob job, OwnerSet owners, Gathering gathering) {
+    private static Ground ground(OwnerSet owners, Gathering gathering) {
         Set<NodeId> broken = new TreeSet<>(gathering.with(ReplicaHealth.MISSING));
         broken.addAll(gathering.with(ReplicaHealth.DAMAGED));
         broken.removeAll(owners.coming()); // they have had nothing to lose
         long bytes =
                 gathering.roots().values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
-        int live = owners.owners().size() - gathering.absent().size();
-        return new Ground(
-                owners,
-                new TreeSet<>(gathering.absent()),
-                broken,
-                live < 2
-                        ? WITHOUT_RING
-                        : ConvergenceBound.ofRing(live, bytes, job.order().rate(), hopTimeout)
-                                .latest());
+        return new Ground(owners, new TreeSet<>(gathering.absent()), broken, bytes);
+    }
+
+    private Duration ring(RepairJob job, Ground ground) {
+        int live = ground.owners().owners().size() - ground.away().size();
+        return live < 2
+                ? WITHOUT_RING
+                : ConvergenceBound.ofRing(live, ground.bytes(), job.order().rate(), hopTimeout)
+                        .latest();
     }
 
     private void promise(RepairJob job, String restated) throws JournalUnavailableException {
         Duration rings =
-                unfinished(job).stream().map(Ground::ring).reduce(Duration.ZERO, Duration::plus);
+                unfinished(job).stream()
+                        .map(ground -> ring(job, ground))
+                        .reduce(Duration.ZERO, Duration::plus);
         journal.promise(jobId, rings, List.copyOf(away(job)), restated);
     }
 

@@ -146,7 +146,7 @@ public final class JobRun {
                 if (PlannedRoots.areMet(repair.plannedRoots(), answer.roots()) && !all.changes()) {
                     answers.put(repair, answer);
                 }
-                tools.promise().looked(job, repair.shard(), all, answer);
+                tools.promise().looked(repair.shard(), all, answer);
             }
         }
         tools.equalShards().end(job, answers, tools.gatherer().bytes());

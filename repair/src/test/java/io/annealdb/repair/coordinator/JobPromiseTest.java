@@ -42,6 +42,20 @@ class JobPromiseTest {
     }
 
     @Test
+    void itIsOneReasonForAllItsShards() {
+        cluster.write(0, 10, 1);
+        for (int more = 8; more < 12; more++) {
+            cluster.addShard(new ShardId(more), 3);
+            cluster.write(new ShardId(more), 1);
+        }
+        cluster.startJob(1, false);
+        cluster.beforeHop(2, () -> cluster.kill(3));
+        cluster.run();
+        assertThat(cluster.promises)
+                .containsExactly("within 1200 s", "within 600 s without [3]: data-3 went away");
+    }
+
+    @Test
     void aCopyThatIsLostIsAReasonToPromiseAnew() {
         cluster.write(0, 10, 1);
         cluster.startJob(1, false);

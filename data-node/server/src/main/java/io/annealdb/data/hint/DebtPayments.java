@@ -7,8 +7,10 @@ import io.annealdb.repair.job.ShardRepair;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,18 +46,21 @@ public final class DebtPayments {
         }
         try {
             for (RepairJob job : image.repairs()) {
-                debts.pay(
-                        job.shards().stream()
-                                .filter(ShardRepair::provedEqual)
-                                .map(ShardRepair::shard)
-                                .filter(owed::contains)
-                                .toList(),
-                        begunMillis.getOrDefault(job.id(), 0L));
+                debts.pay(provedEqual(job, owed), begunMillis.getOrDefault(job.id(), 0L));
             }
             debts.forget(shard -> image.hasDropped(shard) && !image.isSetAside(shard));
         } catch (IOException e) {
             LOG.error("debts that are paid cannot be struck out: {}", e.toString());
         }
+    }
+
+    /** By the shorter of the two lists: each image asks, and a job may have all shards. */
+    private static List<ShardId> provedEqual(RepairJob job, Set<ShardId> owed) {
+        Stream<ShardRepair> both =
+                owed.size() < job.shards().size()
+                        ? owed.stream().flatMap(shard -> job.shard(shard).stream())
+                        : job.shards().stream().filter(repair -> owed.contains(repair.shard()));
+        return both.filter(ShardRepair::provedEqual).map(ShardRepair::shard).toList();
     }
 
     private void noteBegun(ClusterImage image) {

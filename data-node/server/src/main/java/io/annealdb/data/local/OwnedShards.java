@@ -1,5 +1,6 @@
 package io.annealdb.data.local;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.data.peer.RefusedException;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
@@ -253,10 +254,17 @@ public final class OwnedShards {
                         .map(DatabaseInfo::id)
                         .toList()
                         .equals(image.databases().stream().map(DatabaseInfo::id).toList());
-        if (before.version() == 0
+        noteGone(before, image);
+        boolean lookAtAll = before.version() == 0 || !sameDatabases;
+        if (lookAtAll) {
+            engine.specs().stream()
+                    .map(ShardSpec::id)
+                    .filter(image::hasDropped)
+                    .forEach(mayBeDropped::add);
+        }
+        if (lookAtAll
                 || wasDropping
-                || !sameDatabases
-                || holdsDropped(before, image)
+                || Iterables.any(mayBeDropped, image::hasDropped)
                 || unowned.removeSetAside(image)) {
             drop(image);
         }
@@ -276,7 +284,7 @@ public final class OwnedShards {
         }
     }
 
-    private boolean holdsDropped(ClusterImage before, ClusterImage image) {
+    private void noteGone(ClusterImage before, ClusterImage image) {
         GroupChanges.between(
                 before,
                 image,
@@ -284,8 +292,12 @@ public final class OwnedShards {
                         gone.stream()
                                 .flatMap(group -> group.shards().stream())
                                 .forEach(shard -> mayBeDropped.add(shard.id())));
-        mayBeDropped.removeIf(id -> image.shard(id).isPresent() || engine.spec(id).isEmpty());
-        return mayBeDropped.stream().anyMatch(image::hasDropped);
+        for (ShardId id : mayBeDropped) {
+            mayBeDropped.remove(id); // first: another thread may make the copy just now
+            if (image.shard(id).isEmpty() && engine.spec(id).isPresent()) {
+                mayBeDropped.add(id);
+            }
+        }
     }
 
     /** Makes what is new in one step on disk, however many shards a write has called for. */
@@ -353,10 +365,7 @@ public final class OwnedShards {
     }
 
     private void drop(ClusterImage image) {
-        dropping = unowned.drop(image) ? Optional.of(image) : Optional.empty();
-        if (dropping.isEmpty()) {
-            mayBeDropped.addAll(unowned.heldThoughDropped(image));
-        }
+        dropping = unowned.drop(image, mayBeDropped) ? Optional.of(image) : Optional.empty();
     }
 
     /** As {@link UnownedShards#holdsOrphans}. */

@@ -1,6 +1,7 @@
 package io.annealdb.data.local;
 
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.DroppedInfo;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.Engine;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *   an orphan: others own it (O5)                      ─▶ orphans/ ── they have a certificate ─▶ gone
  * </pre>
  *
- * Any thread may use it.
+ * What drops or removes by an image is for one thread at a time; the rest for any.
  */
 final class UnownedShards {
     private static final Logger LOG = LoggerFactory.getLogger(UnownedShards.class);
@@ -36,6 +37,12 @@ final class UnownedShards {
     private final Engine engine;
     private final NodeId self;
 
+    /** Databases that may be left empty, and that the engine may not have opened. */
+    private final Set<String> ofUnopened = new TreeSet<>();
+
+    /** While an image has this very list, all in {@code dropped/} stays. */
+    private List<DroppedInfo> allKeptBy = List.of();
+
     UnownedShards(Engine engine, NodeId self) {
         this.engine = engine;
         this.self = self;
@@ -44,22 +51,38 @@ final class UnownedShards {
     /**
      * Drops what meta has dropped, a few shards a call, since others wait meanwhile.
      *
+     * @param candidates held shards, among them all that are dropped; those that go are taken out
      * @return whether more are left
      */
-    boolean drop(ClusterImage image) {
-        Set<String> held = new TreeSet<>(engine.seriesCounts().keySet()); // also without a shard
+    boolean drop(ClusterImage image, Set<ShardId> candidates) {
+        engine.unopened().keySet().forEach(spec -> ofUnopened.add(spec.database()));
         int dropped = 0;
-        for (ShardSpec spec : engine.specs()) {
-            held.add(spec.database());
+        for (ShardId id : candidates) {
             // An image from before the shard's record does not name it either.
-            if (image.hasDropped(spec.id())) {
+            if (image.hasDropped(id)) {
                 if (dropped == DROPPED_AT_ONCE) {
                     return true;
                 }
-                dropped += drop(spec.id(), image.isSetAside(spec.id())) ? 1 : 0;
+                candidates.remove(id); // first: another thread may make the copy again
+                if (drop(id, image.isSetAside(id))) {
+                    dropped++;
+                } else {
+                    candidates.add(id);
+                }
             }
         }
+        dropEmptyDatabases(image);
+        return removeSetAside(image);
+    }
+
+    private void dropEmptyDatabases(ClusterImage image) {
+        Set<String> held = new TreeSet<>(engine.seriesCounts().keySet());
+        held.addAll(ofUnopened);
+        ofUnopened.clear();
         held.removeAll(image.databases().stream().map(db -> db.name()).collect(Collectors.toSet()));
+        if (held.isEmpty()) {
+            return;
+        }
         held.removeAll(
                 engine.specs().stream().map(ShardSpec::database).collect(Collectors.toSet()));
         for (String database : held) {
@@ -69,12 +92,6 @@ final class UnownedShards {
                 LOG.error("database {} cannot be dropped: {}", database, e.toString());
             }
         }
-        return removeSetAside(image);
-    }
-
-    /** The shards that this node holds, and meta has dropped. */
-    List<ShardId> heldThoughDropped(ClusterImage image) {
-        return engine.specs().stream().map(ShardSpec::id).filter(image::hasDropped).toList();
     }
 
     /** False if the disk refuses: the next image is a reason to try again. */
@@ -105,8 +122,13 @@ final class UnownedShards {
 
     /** Those whose time is over, and those that came back to other owners. */
     private boolean giveUpDropped(ClusterImage image) {
+        if (image.dropped() == allKeptBy && !allKeptBy.isEmpty()) {
+            return false; // a dropped database leaves thousands there for a day
+        }
         int removed = 0;
+        boolean allKept = true;
         for (ShardId id : engine.dropped()) {
+            allKept &= image.isSetAside(id);
             boolean comesBack =
                     image.shard(id).flatMap(place -> place.shard().owner(self)).isPresent();
             if (id.value() < image.next().shard() && !image.isSetAside(id) && !comesBack) {
@@ -121,6 +143,7 @@ final class UnownedShards {
                 }
             }
         }
+        allKeptBy = allKept ? image.dropped() : List.of();
         return false;
     }
 

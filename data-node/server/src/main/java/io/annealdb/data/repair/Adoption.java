@@ -1,6 +1,7 @@
 package io.annealdb.data.repair;
 
 import com.google.common.util.concurrent.Striped;
+import io.annealdb.data.local.OwnedShards;
 import io.annealdb.image.CertificateChanges;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.GroupChanges;
@@ -54,7 +55,7 @@ public final class Adoption {
     /** What copies here could not adopt; a reset may have taken them there since. */
     private final Map<ShardId, ShardCertificate> missed = new ConcurrentHashMap<>();
 
-    /** Certificates of shards that were pending in the engine: their first use adopts them. */
+    /** Certificates of shards that were pending, or not made yet: their first use adopts them. */
     private final Map<ShardId, ShardCertificate> postponed = new ConcurrentHashMap<>();
 
     /** Held while a shard adopts, so that the outcome of the newest certificate stands. */
@@ -129,7 +130,12 @@ public final class Adoption {
             postponed.put(id, certificate.get());
             return false;
         }
-        return engine.shard(id).filter(shard -> adoptInTurn(shard, () -> certificate)).isPresent();
+        Optional<Shard> copy = engine.shard(id);
+        if (copy.isEmpty() && OwnedShards.isFilledAt(self, image, id)) {
+            postponed.put(id, certificate.get());
+            return true; // a drain has thousands, made one by one: no image is to look at all
+        }
+        return copy.filter(shard -> adoptInTurn(shard, () -> certificate)).isPresent();
     }
 
     /**

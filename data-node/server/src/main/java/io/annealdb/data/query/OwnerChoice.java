@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * In what order a shard's owners are tried: this node, then its peers, the first of them another
- * one for each shard so that the load spreads. One that leaves comes last: it has to ask meta
+ * one for each shard and each node that asks, so that the load spreads: shards that have the same
+ * owners often have numbers with the same remainder. One that leaves comes last: it has to ask meta
  * before it answers. A copy that has a debt comes after those without. Those that do not answer,
  * and this node while its disk hangs, are tried after all others, not left out: one may merely have
  * been slow, and be the only one whose copy is whole. One that is being filled answers no query
@@ -64,7 +65,7 @@ public final class OwnerChoice {
             }
         }
         if (!peers.isEmpty()) {
-            Collections.rotate(peers, (int) (shard.id().value() % peers.size()));
+            Collections.rotate(peers, (int) ((shard.id().value() + self.value()) % peers.size()));
         }
         List<NodeId> order = new ArrayList<>();
         if (own) {

@@ -55,6 +55,13 @@ class OwnerChoiceTest {
     }
 
     @Test
+    void nodesThatOwnNoCopyDoNotAllReadTheSameOwner() {
+        OwnerState serving = OwnerState.SERVING;
+        assertThat(order(3, 4, serving, serving)).containsExactly(2, 1);
+        assertThat(order(4, 4, serving, serving)).containsExactly(1, 2);
+    }
+
+    @Test
     void anOwnerThatDoesNotAnswerIsTriedAfterAllOthersNotLeftOut() {
         OwnerState serving = OwnerState.SERVING;
         silent(1);

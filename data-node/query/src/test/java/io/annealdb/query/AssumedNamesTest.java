@@ -156,16 +156,7 @@ class AssumedNamesTest {
 
     private List<String> notes(String statement) {
         List<String> notes = new ArrayList<>();
-        read(
-                statement,
-                new QueryContext(
-                        "db",
-                        null,
-                        Answer.NOW,
-                        QueryLimits.NONE,
-                        () -> false,
-                        QueryMemory.ofHeap().enter(),
-                        notes::add));
+        read(statement, Contexts.notifying(notes::add));
         return notes;
     }
 

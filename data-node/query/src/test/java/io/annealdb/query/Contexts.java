@@ -1,6 +1,7 @@
 package io.annealdb.query;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** What test statements run under. */
 final class Contexts {
@@ -12,8 +13,16 @@ final class Contexts {
     }
 
     static QueryContext in(QueryMemory.Room room) {
-        return new QueryContext(
-                "db", null, Answer.NOW, QueryLimits.NONE, () -> false, room, note -> {});
+        return in(room, note -> {});
+    }
+
+    /** Of one whose warnings are wanted. */
+    static QueryContext notifying(Consumer<String> notes) {
+        return in(QueryMemory.ofHeap().enter(), notes);
+    }
+
+    private static QueryContext in(QueryMemory.Room room, Consumer<String> notes) {
+        return new QueryContext("db", null, Answer.NOW, QueryLimits.NONE, () -> false, room, notes);
     }
 
     /** Of a statement that runs alone. */

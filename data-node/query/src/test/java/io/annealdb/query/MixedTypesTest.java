@@ -35,15 +35,7 @@ class MixedTypesTest {
 
     private String answer(String statement) {
         notes.clear();
-        QueryContext context =
-                new QueryContext(
-                        "db",
-                        null,
-                        Answer.NOW,
-                        QueryLimits.NONE,
-                        () -> false,
-                        QueryMemory.ofHeap().enter(),
-                        notes::add);
+        QueryContext context = Contexts.notifying(notes::add);
         SelectStatement select = (SelectStatement) InfluxQl.parse(statement, Map.of()).get(0);
         new SelectExecutor(cluster).execute(select, context).close();
         return Answer.of(cluster, statement);

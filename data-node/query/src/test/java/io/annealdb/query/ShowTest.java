@@ -154,15 +154,7 @@ class ShowTest {
     }
 
     private int rows(String statement) {
-        QueryContext context =
-                new QueryContext(
-                        "db",
-                        null,
-                        Answer.NOW,
-                        QueryLimits.NONE,
-                        () -> false,
-                        new QueryMemory(1, 1).enter(),
-                        n -> {});
+        QueryContext context = Contexts.in(new QueryMemory(1, 1).enter());
         ShowStatement show = (ShowStatement) InfluxQl.parse(statement, Map.of()).get(0);
         int rows = 0;
         try (QueryResult answer = new ShowExecutor(cluster, cluster).execute(show, context)) {

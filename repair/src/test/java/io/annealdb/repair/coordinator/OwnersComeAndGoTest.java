@@ -123,13 +123,7 @@ class OwnersComeAndGoTest {
     void shardsThatMoveAreNotFencedBeforeTheirRings() throws Exception {
         TestCluster cluster = RepairCoordinatorTest.threeThatDiffer();
         cluster.leaving = Set.of(new NodeId(3));
-        cluster.startJob(1, false);
-        JobRun run = cluster.coordinator().begin(1);
-        int[] asked = {0};
-        cluster.whileAsked(() -> asked[0]++);
-        while (asked[0] == 0) {
-            run.step();
-        }
+        firstLook(cluster);
         assertThat(cluster.fences()).isEmpty();
     }
 
@@ -194,14 +188,7 @@ class OwnersComeAndGoTest {
     void anOwnerThatComesIsNotAskedBeforeItsRing() throws Exception {
         TestCluster cluster = RepairCoordinatorTest.threeThatDiffer();
         cluster.coming = Set.of(new NodeId(3));
-        cluster.startJob(1, false);
-        JobRun run = cluster.coordinator().begin(1);
-        int[] asked = {0};
-        cluster.whileAsked(() -> asked[0]++);
-        while (asked[0] == 0) {
-            run.step();
-        }
-        assertThat(asked[0]).isEqualTo(2);
+        assertThat(firstLook(cluster)).isEqualTo(2);
     }
 
     @Test
@@ -221,5 +208,17 @@ class OwnersComeAndGoTest {
 
         assertThat(cluster.run().certified()).isTrue();
         assertThat(cluster.promises).hasSize(1).isEqualTo(ofThreeOwners);
+    }
+
+    /** Starts a job, and runs it until owners were asked for roots; how many were. */
+    private static int firstLook(TestCluster cluster) throws Exception {
+        cluster.startJob(1, false);
+        JobRun run = cluster.coordinator().begin(1);
+        int[] asked = {0};
+        cluster.whileAsked(() -> asked[0]++);
+        while (asked[0] == 0) {
+            run.step();
+        }
+        return asked[0];
     }
 }

@@ -164,10 +164,7 @@ class PeersAreAskedOnceTest {
 
     @Test
     void namesAreCheckedWhileRowsAreRead() throws Exception {
-        manyShards();
-        cluster.takesShortCalls = true;
-        List<String> first = cluster.run("SELECT * FROM /m/");
-        cluster.shortCalls.clear();
+        List<String> first = askedOnceByShortCalls("SELECT * FROM /m/");
 
         assertThat(cluster.run("SELECT * FROM /m/")).isNotEmpty().isEqualTo(first);
 
@@ -180,14 +177,19 @@ class PeersAreAskedOnceTest {
 
     @Test
     void aSilentPeerIsWaitedForOnceThoughItWasAskedSeveralThings() throws Exception {
-        manyShards();
-        cluster.takesShortCalls = true;
-        List<String> first = cluster.run("SELECT * FROM /m/");
-        cluster.shortCalls.clear();
+        List<String> first = askedOnceByShortCalls("SELECT * FROM /m/");
         copy(new NodeId(2)).unreachable = true;
 
         assertThat(cluster.run("SELECT * FROM /m/")).isEqualTo(first);
 
         assertThat(cluster.shortCalls).containsOnlyOnce("received from 2");
+    }
+
+    private List<String> askedOnceByShortCalls(String statement) throws Exception {
+        manyShards();
+        cluster.takesShortCalls = true;
+        List<String> first = cluster.run(statement);
+        cluster.shortCalls.clear();
+        return first;
     }
 }

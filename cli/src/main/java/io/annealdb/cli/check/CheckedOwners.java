@@ -45,7 +45,11 @@ final class CheckedOwners {
      */
     boolean haveChanged(ShardPlace place) {
         List<NodeId> before = of(place);
-        current = newest.get();
+        refresh();
         return of(place).size() < before.size();
+    }
+
+    void refresh() {
+        current = newest.get();
     }
 }

@@ -81,7 +81,8 @@ public final class ClusterCheck {
 
     /** Of an owner that has refused or not answered: its shard may have moved just now. */
     boolean stillOwns(NodeId node, ShardPlace place) {
-        return !owners.haveChanged(place) || owners.of(place).contains(node);
+        owners.refresh();
+        return owners.of(place).contains(node);
     }
 
     private OwnerRoots roots(List<ShardPlace> places) {

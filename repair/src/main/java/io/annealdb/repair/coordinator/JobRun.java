@@ -31,10 +31,12 @@ public final class JobRun {
 
     private final RingTools tools;
 
-    /** Places among the job's shards: those before the first were looked at together. */
+    /** How many of the job's shards were looked at together. */
     private int looked;
 
+    /** All of the job's shards before this index have finished. */
     private int current;
+
     private ShardRing ring; // null between shards
 
     JobRun(RingTools tools) {
@@ -80,7 +82,7 @@ public final class JobRun {
 
     private boolean work(RepairJob job) throws JournalUnavailableException, InterruptedException {
         if (ring == null || ring.ended()) {
-            if (looked < job.shards().size() && endThoseEqual(job)) {
+            if (endThoseEqual(job)) {
                 return true;
             }
             Optional<ShardRepair> next = nextUnfinished(job.shards());

@@ -159,10 +159,6 @@ public final class Assumptions {
      * @param included the assumption that the inquiries check themselves; null if none
      */
     private void askAndCheck(List<Inquiry<?>> inquiries, Assumption included) {
-        if (unchecked.isEmpty()) {
-            catalog.ask(inquiries);
-            return;
-        }
         List<Inquiry<?>> all = new ArrayList<>(inquiries);
         for (Assumption assumption : unchecked) {
             if (assumption != included) {

@@ -1,12 +1,14 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Where shards lie that this node holds and does not own: {@code orphans/<shard>.<number>/data} and
@@ -51,23 +53,23 @@ final class OrphanFolders {
     }
 
     Set<ShardId> ids() throws IOException {
-        Set<ShardId> all = new TreeSet<>();
-        for (String name : root.list(FOLDER)) {
-            long id = shardOf(name);
-            if (id > 0) {
-                all.add(new ShardId(id));
-            }
-        }
-        return all;
+        return folders().keySet();
     }
 
     /** The bytes that each shard takes here. */
     Map<ShardId, Long> bytes() throws IOException {
         Map<ShardId, Long> all = new TreeMap<>();
+        folders().forEach((id, its) -> all.put(id, Each.sum(its, measured::bytes)));
+        return all;
+    }
+
+    private Map<ShardId, List<String>> folders() throws IOException {
+        Map<ShardId, List<String>> all = new TreeMap<>();
         for (String name : root.list(FOLDER)) {
             long id = shardOf(name);
             if (id > 0) {
-                all.merge(new ShardId(id), measured.bytes(FOLDER + "/" + name), Long::sum);
+                all.computeIfAbsent(new ShardId(id), first -> new ArrayList<>())
+                        .add(FOLDER + "/" + name);
             }
         }
         return all;

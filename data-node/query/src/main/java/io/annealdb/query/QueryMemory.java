@@ -172,7 +172,8 @@ public final class QueryMemory {
             return !closed;
         }
 
-        private synchronized long own() {
+        /** Bytes that are counted here, those of its parts too. */
+        public synchronized long own() {
             return own;
         }
 

@@ -46,6 +46,11 @@ class AssumedNamesTest {
                 "SELECT count(*) FROM (SELECT * FROM m)",
                 "SELECT max(*) FROM (SELECT count(*) FROM /m|o/ GROUP BY *)",
                 "SELECT * FROM (SELECT last(*) FROM m GROUP BY host)",
+                "SELECT * FROM (SELECT count(*) FROM m), (SELECT count(*) FROM n), (SELECT count(*) FROM o)",
+                "SELECT max(v) FROM (SELECT v FROM m WHERE v > 500), (SELECT v FROM /n|o/), n",
+                "SELECT * FROM (SELECT last(v) FROM m GROUP BY host), (SELECT v FROM n LIMIT 1)",
+                "SELECT sum(*) FROM (SELECT * FROM (SELECT min(v) FROM m), (SELECT max(v) FROM n))",
+                "SELECT integral(v), mean(w) FROM m GROUP BY host",
                 "SELECT sum(*) FROM (SELECT max(*) FROM (SELECT * FROM m) GROUP BY host)");
     }
 
@@ -55,7 +60,6 @@ class AssumedNamesTest {
                 Stream.of(
                         "SELECT count(v) FROM m GROUP BY host SLIMIT 1",
                         "SELECT * FROM /.*/ GROUP BY * LIMIT 1 SLIMIT 1",
-                        "SELECT * FROM (SELECT count(*) FROM m), (SELECT count(*) FROM o)",
                         "SELECT mean(x) FROM m",
                         "SELECT count(*) FROM m WHERE time < 5000 GROUP BY time(500ns) LIMIT 2",
                         "SELECT * FROM m WHERE rack = 'r' LIMIT 1"));

@@ -4,7 +4,6 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -112,30 +111,47 @@ public final class Assumptions {
      */
     void ask(Inquiry<?> inquiry) {
         if (!inquiry.shards().isEmpty()) {
-            askAndCheck(List.of(inquiry), null);
+            List<Inquiry<?>> all = withChecks(List.of());
+            all.add(0, inquiry);
+            catalog.ask(all);
+            verify();
         }
     }
 
-    /**
-     * As {@link #ask}, for a read whose answer may have columns.
-     *
-     * @param each may take answers of other shards too
-     */
-    <A> void read(List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
-        if (shards.isEmpty()) {
-            return;
+    /** As {@link #ask}, for reads whose answers may have columns. */
+    void read(List<LittleRead<?>> reads) {
+        catalog.ask(withChecks(reads));
+        verify();
+    }
+
+    /** Some reads, and the checks of all that is assumed: within them as far as possible. */
+    List<Inquiry<?>> withChecks(List<LittleRead<?>> reads) {
+        List<Assumption> left = new ArrayList<>(unchecked);
+        List<Inquiry<?>> all = new ArrayList<>();
+        for (LittleRead<?> read : reads) {
+            all.add(withCheck(read, left));
         }
-        for (Assumption assumption : unchecked) {
+        for (Assumption assumption : left) {
+            all.add(assumption.check());
+        }
+        return all;
+    }
+
+    /**
+     * @param left the one that is checked within the read is taken out
+     */
+    private static <A> Inquiry<A> withCheck(LittleRead<A> read, List<Assumption> left) {
+        for (Assumption assumption : left) {
             Optional<Inquiry<A>> both =
-                    assumption instanceof AssumedColumns columns && columns.isOfAny(shards)
-                            ? columns.checkWithin(shards, form, each)
+                    assumption instanceof AssumedColumns columns && columns.isOfAny(read.shards())
+                            ? columns.checkWithin(read.shards(), read.form(), read.each())
                             : Optional.empty();
             if (both.isPresent()) {
-                askAndCheck(List.of(both.get()), assumption);
-                return;
+                left.remove(assumption);
+                return both.get();
             }
         }
-        ask(new Inquiry<>(shards, form.with("", false, new Allowance()), each));
+        return read.alone();
     }
 
     /**
@@ -145,7 +161,7 @@ public final class Assumptions {
      */
     void check() {
         if (anyUnchecked()) {
-            askAndCheck(List.of(), null);
+            read(List.of());
         }
     }
 
@@ -156,16 +172,11 @@ public final class Assumptions {
     }
 
     /**
-     * @param included the assumption that the inquiries check themselves; null if none
+     * Once the inquiries of {@link #withChecks} are answered.
+     *
+     * @throws OutdatedPlanException if what was assumed does not hold
      */
-    private void askAndCheck(List<Inquiry<?>> inquiries, Assumption included) {
-        List<Inquiry<?>> all = new ArrayList<>(inquiries);
-        for (Assumption assumption : unchecked) {
-            if (assumption != included) {
-                all.add(assumption.check());
-            }
-        }
-        catalog.ask(all);
+    public void verify() {
         boolean hold = true;
         for (Assumption assumption : unchecked) {
             hold &= assumption.holds();

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Page;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,6 +20,7 @@ public final class OpenShards implements AutoCloseable {
 
     private final ShardCatalog catalog;
     private final Assumptions assumptions;
+    private final ReadsAhead reads;
     private final QueryContext context;
     private final long minTime;
     private final long maxTime;
@@ -28,21 +31,27 @@ public final class OpenShards implements AutoCloseable {
      * @param maxTime ns, included
      */
     public OpenShards(ShardCatalog catalog, QueryContext context, long minTime, long maxTime) {
-        this(catalog, Assumptions.none(catalog), context, minTime, maxTime);
+        this(
+                catalog,
+                new ReadsAhead(Assumptions.none(catalog), new AtomicLong()),
+                context,
+                minTime,
+                maxTime);
     }
 
     /**
-     * @param assumptions of the statement; any question may end with an {@link
-     *     OutdatedPlanException} until they are confirmed
+     * @param reads of the statement; any question may end with an {@link OutdatedPlanException}
+     *     until its assumptions are confirmed
      */
     public OpenShards(
             ShardCatalog catalog,
-            Assumptions assumptions,
+            ReadsAhead reads,
             QueryContext context,
             long minTime,
             long maxTime) {
         this.catalog = catalog;
-        this.assumptions = assumptions;
+        this.assumptions = reads.assumptions();
+        this.reads = reads;
         this.context = context;
         this.minTime = minTime;
         this.maxTime = maxTime;
@@ -82,12 +91,17 @@ public final class OpenShards implements AutoCloseable {
     public <A> void readLittle(
             List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
         context.checkCancelled();
-        assumptions.read(shards, form, untilCancelled(each));
+        reads.read(shards, form, untilCancelled(each));
     }
 
-    /** Whether a short read would save a round trip, by checking what is assumed. */
-    public boolean hasAssumptions() {
-        return assumptions.anyUnchecked();
+    /** Announces a call of {@link #readLittle}, so that it shares a round trip with others. */
+    public void expect(List<ShardSource> shards, ShortRead<?> form) {
+        reads.expect(shards, form);
+    }
+
+    /** Whether a short read may save a round trip: it checks what is assumed, or was expected. */
+    public boolean prefersShortReads() {
+        return assumptions.anyUnchecked() || reads.expectsAny();
     }
 
     private <A> BiConsumer<ShardSource, A> untilCancelled(BiConsumer<ShardSource, A> each) {
@@ -164,6 +178,11 @@ public final class OpenShards implements AutoCloseable {
     /** As {@link ShardCatalog#isElsewhere}. */
     public boolean isElsewhere(ShardSource shard) {
         return catalog.isElsewhere(shard);
+    }
+
+    /** Whether any of those that are open {@link #isElsewhere}. */
+    public boolean anyElsewhere() {
+        return Iterables.any(Iterables.concat(open.values()), catalog::isElsewhere);
     }
 
     /** As {@link ShardCatalog#areOnOneNode}. */

@@ -30,6 +30,19 @@ public final class ScanFilter implements RowPicker {
     }
 
     @Override
+    public boolean equals(Object other) {
+        return other instanceof ScanFilter that
+                && filter.equals(that.filter)
+                && reader.wanted().equals(that.reader.wanted())
+                && reader.scanned().equals(that.reader.scanned());
+    }
+
+    @Override
+    public int hashCode() {
+        return filter.hashCode();
+    }
+
+    @Override
     public byte[] encode() {
         ByteWriter out = new ByteWriter(256);
         FilterCodec.write(filter, out);

@@ -1,9 +1,15 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
+import java.util.Objects;
 
-/** Makes a question for what little shards have to read, whose answer may have columns too. */
-public interface ShortRead<A> {
+/**
+ * Makes a question for what little shards have to read, whose answer may have columns too. Those
+ * that are equal have the same answers.
+ */
+public sealed interface ShortRead<A> {
     /** So many shards are asked in one message; an {@link Allowance} bounds what a node sends. */
     int SHARDS_MAX = 4_096;
 
@@ -13,13 +19,59 @@ public interface ShortRead<A> {
      */
     Question.OfColumns<A> with(String measurement, boolean tags, Allowance allowance);
 
-    static ShortRead<Question.PlannedTotals> of(Question.Totals totals) {
-        return (measurement, tags, allowance) ->
-                new Question.Planned(measurement, totals, allowance);
+    /** What an answer takes of the heap, about. */
+    long heapBytes(A answer);
+
+    /** Gives back the memory of an answer that nobody reads. */
+    void discard(A answer);
+
+    /** For what rows come to. */
+    record OfTotals(Question.Totals totals) implements ShortRead<Question.PlannedTotals> {
+        @Override
+        public Question.Planned with(String measurement, boolean tags, Allowance allowance) {
+            return new Question.Planned(measurement, totals, allowance);
+        }
+
+        @Override
+        public long heapBytes(Question.PlannedTotals answer) {
+            return answer.totals()
+                    .filter(some -> !some.isEmpty())
+                    .map(GroupTotals::heapBytes)
+                    .orElse(0L);
+        }
+
+        @Override
+        public void discard(Question.PlannedTotals answer) {
+            answer.totals().ifPresent(GroupTotals::close);
+        }
+
+        /** Whatever their progress: what one shard leaves out for it, another has given. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof OfTotals that
+                    && totals.what().equals(that.totals.what())
+                    && totals.series().equals(that.totals.series());
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(totals.what(), totals.series());
+        }
     }
 
-    static ShortRead<Question.PlannedRows> of(ShardContent.Scan scan) {
-        return (measurement, tags, allowance) ->
-                new Question.PlannedScan(measurement, tags, scan, allowance);
+    /** For rows. */
+    record OfRows(ShardContent.Scan scan) implements ShortRead<Question.PlannedRows> {
+        @Override
+        public Question.PlannedScan with(String measurement, boolean tags, Allowance allowance) {
+            return new Question.PlannedScan(measurement, tags, scan, allowance);
+        }
+
+        @Override
+        public long heapBytes(Question.PlannedRows answer) {
+            return answer.rows().map(runs -> Each.sum(runs, SeriesColumns::heapBytes)).orElse(0L);
+        }
+
+        @Override
+        public void discard(Question.PlannedRows answer) {}
     }
 }

@@ -150,7 +150,8 @@ public final class GroupHeads {
             if (open.isEmpty()) {
                 break;
             }
-            MeasurementRead some = read.of(Set.copyOf(open)).from(sources(batch));
+            boolean all = open.size() == read.measurements().size();
+            MeasurementRead some = (all ? read : read.of(Set.copyOf(open))).from(sources(batch));
             if (!takeAll(inBatches.of(List.of(some), form.rowsMax()).get(0), batch)) {
                 return false;
             }

@@ -39,19 +39,33 @@ public final class RowFetch {
     public List<MeasurementRead> of(List<MeasurementRead> reads, long rowsMax) {
         List<MeasurementRead> out = new ArrayList<>();
         for (MeasurementRead read : reads) {
-            boolean saves = read.sources().size() > 1 || shards.hasAssumptions();
+            boolean saves = read.sources().size() > 1 || shards.prefersShortReads();
             out.add(saves && !read.ofSubquery() && bytesLeft > 0 ? fetch(read, rowsMax) : read);
         }
         return out;
     }
 
+    /** Announces a call of {@link #of}. */
+    public void expect(List<MeasurementRead> reads, long rowsMax) {
+        for (MeasurementRead read : reads) {
+            shards.expect(stored(read), new ShortRead.OfRows(scanOf(read, rowsMax)));
+        }
+    }
+
+    private static List<ShardSource> stored(MeasurementRead read) {
+        return Lists.newArrayList(Iterables.filter(read.sources(), ShardSource.class));
+    }
+
+    private static ShardContent.Scan scanOf(MeasurementRead read, long rowsMax) {
+        return read.scanOf(read.series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+    }
+
     private MeasurementRead fetch(MeasurementRead read, long rowsMax) {
-        ShardContent.Scan scan =
-                read.scanOf(read.series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+        ShardContent.Scan scan = scanOf(read, rowsMax);
         Map<SeriesSource, SeriesSource> fetched = new HashMap<>();
         shards.readLittle(
-                Lists.newArrayList(Iterables.filter(read.sources(), ShardSource.class)),
-                ShortRead.of(scan),
+                stored(read),
+                new ShortRead.OfRows(scan),
                 (shard, answer) -> {
                     answer.rows()
                             .filter(this::hasRoomFor)

@@ -76,6 +76,11 @@ public final class TimeBatches implements OrderedRows {
                 context);
     }
 
+    /** What is read of a measurement as its first batch. */
+    public static MeasurementRead first(MeasurementRead read, boolean ascending) {
+        return read.from(Iterables.getFirst(shardGroups(read, ascending), List.of()));
+    }
+
     /** Shard groups, cut into batches that grow. */
     static List<List<List<SeriesSource>>> inBatches(List<List<SeriesSource>> shardGroups) {
         return batches(Each.map(shardGroups, List::of), 1, group -> 0);

@@ -32,13 +32,8 @@ final class BucketLimit {
         this.wanted = RawRows.lookedAt(select);
     }
 
-    /**
-     * The same statement over less time. Its answer is the same if each call has a result there;
-     * else the whole must be read after all.
-     *
-     * @param totals what the single group comes to
-     */
-    static BoundSelect narrowed(BoundSelect bound, Function<Aggregation, GroupTotals> totals) {
+    /** Whether a statement has a LIMIT that may leave out some of its time. */
+    static boolean mayNarrow(BoundSelect bound) {
         CompiledSelect select = bound.select();
         // A bucket may be filled with what comes after the last one that is shown.
         boolean looksAhead =
@@ -46,15 +41,26 @@ final class BucketLimit {
                         || select.fill() instanceof Fill.Previous && !select.ascending();
         boolean countsBuckets =
                 select.interval() > 0 && !(select.fill() instanceof Fill.None) && !looksAhead;
-        BucketLimit limit = new BucketLimit(select);
-        if (!countsBuckets
-                || limit.wanted > BUCKETS_MAX
-                || select.lookback() > 0
-                || select.earliest() != Times.MIN // within another statement
-                || select.latest() != Times.MAX
-                || !bound.calls().equals(bound.aggregates())) {
+        return countsBuckets
+                && RawRows.lookedAt(select) <= BUCKETS_MAX
+                && select.lookback() <= 0
+                && select.earliest() == Times.MIN // not within another statement
+                && select.latest() == Times.MAX
+                && bound.calls().equals(bound.aggregates());
+    }
+
+    /**
+     * The same statement over less time. Its answer is the same if each call has a result there;
+     * else the whole must be read after all.
+     *
+     * @param totals what the single group comes to
+     */
+    static BoundSelect narrowed(BoundSelect bound, Function<Aggregation, GroupTotals> totals) {
+        if (!mayNarrow(bound)) {
             return bound;
         }
+        CompiledSelect select = bound.select();
+        BucketLimit limit = new BucketLimit(select);
         if (select.lowerBound()) {
             return limit.narrowed(bound, select.minTime());
         }

@@ -3,6 +3,7 @@ package io.annealdb.query.select;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
@@ -78,6 +79,40 @@ final class CallSelect extends SelectRun {
         this.reads = MeasurementRead.each(reads, read -> read.wanting(wanted), context);
     }
 
+    /** Whether a statement reads its rows twice: for aggregates, and as they are stored. */
+    static boolean readsTotalsAndValues(BoundSelect bound) {
+        return !bound.aggregates().isEmpty()
+                && Iterables.any(bound.calls(), CallSelect::readsStored);
+    }
+
+    @Override
+    public void expectReads() {
+        if (limitsSeries() || mayBeNarrowed()) {
+            return;
+        }
+        RowFetch fetch = new RowFetch(shards, context);
+        if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
+            Optional<List<MeasurementRead>> scanned = GroupValues.oneScan(bound, reads);
+            if (scanned.isEmpty() || !prefersOneScan()) {
+                return;
+            }
+            fetch.expect(scanned.get(), Long.MAX_VALUE);
+        }
+        if (bound.aggregates().isEmpty()) {
+            return;
+        }
+        Aggregation what = whatIsAsked();
+        GroupTotals nothing = new GroupTotals(what, Holding.UNBOUNDED);
+        for (MeasurementRead read : withValues()) {
+            ShardSequence sequence = ShardSequence.of(what, read, nothing);
+            if (isComputedThere(read, what)) {
+                asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
+            } else {
+                fetch.expect(List.of(read.from(sequence.sources())), Long.MAX_VALUE);
+            }
+        }
+    }
+
     @Override
     protected Iterator<GroupKey> begin() {
         GroupChoice choice = choose(reads, shards);
@@ -99,8 +134,8 @@ final class CallSelect extends SelectRun {
             fetched = new RowFetch(shards, context).of(scanned.get(), Long.MAX_VALUE);
             Optional<SortedGroups> all = scan(fetched, choice).read();
             if (all.isPresent()) {
-                stored = GroupValues.of(bound, all.get());
-                return all.get();
+                totals = bound.aggregates().isEmpty() ? null : aggregated(null);
+                return ofScanned(all.get(), choice);
             }
         }
         Optional<SeriesGroups> few = SeriesGroups.ifFew(this::listGroups, bound, context);
@@ -108,7 +143,11 @@ final class CallSelect extends SelectRun {
             return ofListed(few.get(), choice);
         }
         totals = bound.aggregates().isEmpty() ? null : aggregated(null);
-        SortedGroups all = scan(fetched == null ? scanned.get() : fetched, choice).readAll();
+        return ofScanned(scan(fetched == null ? scanned.get() : fetched, choice).readAll(), choice);
+    }
+
+    /** The groups that one scan has read, and those that have totals alone. */
+    private Iterator<GroupKey> ofScanned(SortedGroups all, GroupChoice choice) {
         stored = GroupValues.of(bound, all);
         if (totals == null) {
             return all;
@@ -117,11 +156,11 @@ final class CallSelect extends SelectRun {
         return union;
     }
 
-    /** Whether one scan is tried before groups are listed: no other reads the same rows. */
+    /** Whether one scan is tried before groups are listed: no subquery is run twice for it. */
     private boolean prefersOneScan() {
-        return bound.aggregates().isEmpty()
-                && (Iterables.all(reads, MeasurementRead::rereadable)
-                        || Iterables.all(reads, MeasurementRead::ofSubquery));
+        return Iterables.all(reads, MeasurementRead::rereadable)
+                || bound.aggregates().isEmpty()
+                        && Iterables.all(reads, MeasurementRead::ofSubquery);
     }
 
     private GroupHeads scan(List<MeasurementRead> some, GroupChoice choice) {
@@ -141,7 +180,7 @@ final class CallSelect extends SelectRun {
     /** The groups that have rows, where no call needs stored values. */
     private Iterator<GroupKey> ofAggregates() {
         BoundSelect whole = bound;
-        if (bound.dimensions().isEmpty() && reads.size() == 1) {
+        if (mayBeNarrowed()) {
             narrow(reads.get(0));
         }
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
@@ -228,6 +267,10 @@ final class CallSelect extends SelectRun {
         return within || bound.select().ascending();
     }
 
+    private boolean mayBeNarrowed() {
+        return bound.dimensions().isEmpty() && reads.size() == 1 && BucketLimit.mayNarrow(bound);
+    }
+
     /** Leaves out the time of buckets that LIMIT will not show, if each call has a result. */
     private void narrow(MeasurementRead read) {
         if (read.hasAny() && read.everyRowCounts() && sent(whatIsAsked(), read).isBasic()) {
@@ -287,9 +330,13 @@ final class CallSelect extends SelectRun {
         }
     }
 
+    /** The reads that have any of the columns, in as few as possible. */
+    private List<MeasurementRead> withValues() {
+        return MeasurementRead.together(Each.filter(reads, MeasurementRead::hasAny));
+    }
+
     private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
-        for (MeasurementRead read :
-                MeasurementRead.together(Each.filter(reads, MeasurementRead::hasAny))) {
+        for (MeasurementRead read : withValues()) {
             ShardSequence sequence = ShardSequence.of(what, read, out);
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =

@@ -75,6 +75,24 @@ record SelectPlan(
         return new SelectPlan(left, subqueries, shards, readsTarget);
     }
 
+    /** Whether it may ask shards for several things, one after the other. */
+    boolean hasSeveralReads() {
+        return !subqueries.isEmpty()
+                || parts.size() > 1
+                || parts.get(0).reads().size() > 1
+                || CallSelect.readsTotalsAndValues(bound());
+    }
+
+    /**
+     * Announces the reads that a run of it begins with, and those of its subqueries.
+     *
+     * @param run the one that was made last
+     */
+    void expectReads(SelectResult run) {
+        run.expectReads();
+        subqueries.forEach(SubquerySource::expectReads);
+    }
+
     /**
      * @param release gives back the shards; run once
      */
@@ -157,6 +175,11 @@ record SelectPlan(
         SuccessiveRuns(List<SelectResult> runs, Runnable release) {
             this.left = new ArrayDeque<>(runs);
             this.release = release;
+        }
+
+        @Override
+        public void expectReads() {
+            left.forEach(SelectResult::expectReads);
         }
 
         @Override

@@ -10,8 +10,10 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.Assumptions;
+import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns
@@ -35,6 +38,7 @@ import java.util.TreeSet;
 public final class SelectStart {
     private final ShardCatalog catalog;
     private final Assumptions assumptions;
+    private final ReadsAhead reads;
     private final QueryContext context;
     private final MeasurementRead.Budget budget;
     private final List<OpenShards> opened = new ArrayList<>();
@@ -45,7 +49,22 @@ public final class SelectStart {
     /** The measurement that the statement writes into; empty without INTO, and for :MEASUREMENT. */
     private String target = "";
 
+    /** Null before it is planned. */
+    private SelectResult run;
+
     public SelectStart(ShardCatalog catalog, Assumptions assumptions, QueryContext context) {
+        this(catalog, assumptions, ReadsAhead.budget(context.room()), context);
+    }
+
+    /**
+     * @param aheadBytes as {@link ReadsAhead#budget}
+     */
+    public SelectStart(
+            ShardCatalog catalog,
+            Assumptions assumptions,
+            AtomicLong aheadBytes,
+            QueryContext context) {
+        this.reads = new ReadsAhead(assumptions, aheadBytes);
         this.catalog = catalog;
         this.assumptions = assumptions;
         this.context = context;
@@ -59,36 +78,71 @@ public final class SelectStart {
      * @throws OutdatedPlanException if what was assumed does not hold
      */
     public QueryResult begin(SelectStatement statement) {
-        target = statement.into() == null ? "" : statement.into().name();
-        CompiledSelect select = SelectCompiler.compile(statement, context.now());
-        requireDatabases(statement);
         try {
-            return confirmed(statement, select);
+            return confirmed(statement);
         } catch (RuntimeException e) {
-            release();
+            abandon();
             throw e;
         }
     }
 
-    private QueryResult confirmed(SelectStatement statement, CompiledSelect select) {
-        SelectResult run = null;
+    private QueryResult confirmed(SelectStatement statement) {
         try {
-            run = plan(statement, select, false).run(context, this::release);
+            prepareRun(statement, false);
             if (assumptions.anyUnchecked()) {
                 run.readAhead();
             }
             if (assumptions.anyUnchecked()) {
                 run.hasNext(); // batches and subqueries are read only for the first row
             }
-            confirm();
-            return run;
-        } catch (RuntimeException e) {
-            try (SelectResult failed = run) {
-                if (e instanceof QueryException) {
-                    confirm(); // with other names the statement may be right
-                }
-                throw e;
-            }
+        } catch (QueryException e) {
+            confirm(); // with other names the statement may be right
+            throw e;
+        }
+        confirm();
+        return run;
+    }
+
+    /**
+     * In place of {@link #begin}, for a statement whose first round trip is shared with others.
+     * {@link #answered} or {@link #abandon} is to follow, also if it throws.
+     *
+     * @return what is to be asked
+     * @throws QueryException that may be due to what is assumed
+     */
+    public List<Inquiry<?>> beginWithOthers(SelectStatement statement, int readsMax) {
+        prepareRun(statement, true);
+        return reads.firstInquiries(readsMax);
+    }
+
+    /**
+     * Once shards have answered those inquiries.
+     *
+     * @throws OutdatedPlanException if what was assumed does not hold
+     */
+    public QueryResult answered() {
+        assumptions.verify();
+        confirm();
+        return run;
+    }
+
+    /** Gives back all that it holds; in place of closing its result. */
+    public void abandon() {
+        if (run != null) {
+            run.close();
+        }
+        release();
+    }
+
+    private void prepareRun(SelectStatement statement, boolean withOthers) {
+        target = statement.into() == null ? "" : statement.into().name();
+        CompiledSelect select = SelectCompiler.compile(statement, context.now());
+        requireDatabases(statement);
+        SelectPlan plan = plan(statement, select, false);
+        run = plan.run(context, this::release);
+        if ((withOthers || plan.hasSeveralReads())
+                && Iterables.any(opened, OpenShards::anyElsewhere)) {
+            plan.expectReads(run);
         }
     }
 
@@ -122,6 +176,7 @@ public final class SelectStart {
     }
 
     private void release() {
+        reads.close();
         opened.forEach(OpenShards::close);
         opened.clear();
     }
@@ -199,7 +254,7 @@ public final class SelectStart {
         OpenShards shards =
                 new OpenShards(
                         catalog,
-                        assumptions,
+                        reads,
                         context,
                         select.minTime(select.lookback()),
                         select.maxTime(select.lookback()));

@@ -43,15 +43,31 @@ final class ShardTotals {
         return out;
     }
 
+    /** Announces a call of {@link #merge}. */
+    void expect(ShardSequence sequence, Question.Totals ofEach) {
+        List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
+        shards.expect(
+                stored.subList(0, Math.min(stored.size(), firstBatch(sequence))),
+                new ShortRead.OfTotals(across(stored, ofEach)));
+    }
+
+    private static int firstBatch(ShardSequence sequence) {
+        return Math.min(sequence.first(), ShortRead.SHARDS_MAX);
+    }
+
+    private static Question.Totals across(List<ShardSource> stored, Question.Totals ofEach) {
+        return stored.size() > 1 ? ofEach.acrossShards() : ofEach;
+    }
+
     /**
      * In the order of the shards, whichever answers first; in any where that makes no difference.
      */
     void merge(ShardSequence sequence, Question.Totals ofEach, GroupTotals out) {
         List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
-        Question.Totals question = stored.size() > 1 ? ofEach.acrossShards() : ofEach;
+        Question.Totals question = across(stored, ofEach);
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
         int done = 0;
-        int batch = Math.min(sequence.first(), ShortRead.SHARDS_MAX);
+        int batch = firstBatch(sequence);
         try {
             while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
                 int end = Math.min(stored.size(), done + batch);
@@ -107,10 +123,10 @@ final class ShardTotals {
             Question.Totals question,
             Map<ShardSource, GroupTotals> totals) {
         boolean saves = some.size() > 1 && Iterables.any(some, shards::isElsewhere);
-        if (saves || shards.hasAssumptions()) {
+        if (saves || shards.prefersShortReads()) {
             shards.readLittle(
                     Each.filter(some, shard -> !totals.containsKey(shard)),
-                    ShortRead.of(question),
+                    new ShortRead.OfTotals(question),
                     (shard, answer) ->
                             answer.totals().ifPresent(found -> totals.put(shard, found)));
         }

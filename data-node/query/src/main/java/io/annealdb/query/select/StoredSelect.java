@@ -78,6 +78,34 @@ final class StoredSelect extends SelectRun {
         return rowsMax < Long.MAX_VALUE && bound.dimensions().isEmpty() && !limitsSeries();
     }
 
+    private List<MeasurementRead> together() {
+        List<MeasurementRead> together = MeasurementRead.together(reads);
+        if (reads.size() < 2 || !limitsMeasurements()) {
+            return together;
+        }
+        RowOrder order = RowOrder.of(bound);
+        return Each.map(together, read -> read.ranked(order));
+    }
+
+    /** Whether several measurements are read only until each has reached the LIMIT. */
+    private boolean areInBatches(List<MeasurementRead> together) {
+        return reads.size() > 1
+                && limitsMeasurements()
+                && Iterables.any(together, TimeBatches::areWorthIt);
+    }
+
+    @Override
+    public void expectReads() {
+        if (limitsSeries()) {
+            return;
+        }
+        List<MeasurementRead> first = together();
+        if (inBatches || areInBatches(first)) {
+            first = Each.map(first, read -> TimeBatches.first(read, bound.select().ascending()));
+        }
+        new RowFetch(shards, context).expect(first, rowsMax);
+    }
+
     @Override
     protected Iterator<GroupKey> begin() {
         if (inBatches) {
@@ -89,13 +117,9 @@ final class StoredSelect extends SelectRun {
         if (choice.listed().isPresent()) {
             together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
         } else {
-            together = MeasurementRead.together(reads);
-            if (reads.size() > 1 && limitsMeasurements()) {
-                RowOrder order = RowOrder.of(bound);
-                together = Each.map(together, read -> read.ranked(order));
-                if (Iterables.any(together, TimeBatches::areWorthIt)) {
-                    return stored.beginInBatches(together, plain, shards);
-                }
+            together = together();
+            if (areInBatches(together)) {
+                return stored.beginInBatches(together, plain, shards);
             }
             together = new RowFetch(shards, context).of(together, rowsMax);
         }

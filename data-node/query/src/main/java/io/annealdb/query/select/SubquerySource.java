@@ -9,6 +9,7 @@ import io.annealdb.points.SeriesMatcher;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.plan.BoundSelect;
@@ -53,6 +54,18 @@ final class SubquerySource implements SeriesSource {
      */
     void groupAlsoBy(List<String> tags) {
         around = List.copyOf(tags);
+    }
+
+    /** As {@link SelectPlan#expectReads}; not where series are counted before anything is read. */
+    void expectReads() {
+        if (context.limits().maxSelectSeries() > 0) {
+            return;
+        }
+        try (SelectResult run = plan.runWithin(around, context)) {
+            plan.expectReads(run);
+        } catch (QueryException again) {
+            // It fails the same way when it is read, after what comes before it.
+        }
     }
 
     /** What the statement around it finds in it. */

@@ -21,6 +21,11 @@ final class WidenedResult implements SelectResult {
     }
 
     @Override
+    public void expectReads() {
+        narrow.expectReads();
+    }
+
+    @Override
     public void readAhead() {
         narrow.readAhead();
     }

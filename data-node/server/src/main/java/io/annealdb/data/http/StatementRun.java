@@ -13,7 +13,9 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.ast.DeletingStatement;
+import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
+import io.annealdb.query.exec.ReadsAhead;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The statements of one request, executed one after the other and written as they answer; an error
- * stops those after it. For one thread.
+ * stops those after it. SELECTs that follow one another are begun together. For one thread.
  *
  * <p>When the reply's headers are about to leave, the statements that still wait are begun as well,
  * up to the next one that changes something: so that the header can name every shard that is not
@@ -51,6 +53,7 @@ final class StatementRun {
     private final long chunkRows;
     private long rowsLeft; // of an answer in one piece
     private final List<Begun> begun = new ArrayList<>();
+    private boolean beginsTogether = true; // until that has failed once
     private boolean sealed;
     private boolean unavailable;
     private String error = "";
@@ -161,6 +164,24 @@ final class StatementRun {
         }
     }
 
+    /** Begins the SELECTs that follow one another from here on, if they are several. */
+    private void beginTogether(int id) {
+        List<SelectStatement> selects = new ArrayList<>();
+        for (Statement statement : statements.subList(id, statements.size())) {
+            if (statement.changes()
+                    || !(statement instanceof SelectStatement select)
+                    || selects.size() == ReadsAhead.AT_ONCE_MAX) {
+                break;
+            }
+            selects.add(select);
+        }
+        if (selects.size() > 1) {
+            List<StatementAnswer> answers = executor.prepareTogether(selects, request, running);
+            answers.forEach(answer -> begun.add(new Begun(answer, null)));
+            beginsTogether = !answers.isEmpty();
+        }
+    }
+
     private Begun begin(int id, boolean readLater) {
         Begun one;
         try {
@@ -199,6 +220,9 @@ final class StatementRun {
 
     /** False if it ended with an error, which is written. */
     private boolean write(int id) {
+        if (id == begun.size() && beginsTogether) {
+            beginTogether(id);
+        }
         Begun one = id < begun.size() ? begun.get(id) : begin(id, false);
         if (one.error != null) {
             fail(id, one.error);

@@ -77,6 +77,15 @@ public interface Peer extends ShardReads {
         return Optional.empty();
     }
 
+    /**
+     * The same after another question, whose connection it may share.
+     *
+     * @param before is received first, by the same thread
+     */
+    default <A> Optional<Sent<A>> send(List<ShardId> shards, Question<A> question, Sent<?> before) {
+        return send(shards, question);
+    }
+
     /** A scan that was asked for, and whose rows are taken later. */
     interface SentScan extends AutoCloseable {
         /** As {@link ShardReads#scan} gives them. */

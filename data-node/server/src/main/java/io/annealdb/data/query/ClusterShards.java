@@ -23,6 +23,7 @@ import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -66,6 +67,11 @@ final class ClusterShards {
         return new Catalog(readings);
     }
 
+    /** As {@link ShardCatalog#ask}, for several statements. */
+    void askTogether(Map<ShardReadings, List<Inquiry<?>>> inquiries) {
+        OwnersInquiry.askAll(inquiries, new OwnersInquiry.Nodes(self, own, peers, helpers));
+    }
+
     private final class Catalog implements ShardCatalog {
         private final ShardReadings readings;
 
@@ -100,8 +106,7 @@ final class ClusterShards {
 
         @Override
         public void ask(List<Inquiry<?>> inquiries) {
-            OwnersInquiry.askAll(
-                    inquiries, new OwnersInquiry.Nodes(self, own, peers, helpers), readings);
+            askTogether(Map.of(readings, inquiries));
         }
 
         @Override

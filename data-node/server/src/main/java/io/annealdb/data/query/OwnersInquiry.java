@@ -11,6 +11,7 @@ import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,17 +65,25 @@ final class OwnersInquiry<A> {
                 };
     }
 
-    /** Sends all questions before it waits for any answer. */
-    static void askAll(List<Inquiry<?>> inquiries, Nodes nodes, ShardReadings readings) {
+    /**
+     * Sends all questions before it waits for any answer; those to one peer on one connection.
+     *
+     * @param inquiries of each statement that asks
+     */
+    static void askAll(Map<ShardReadings, List<Inquiry<?>>> inquiries, Nodes nodes) {
         Object taking = new Object();
-        List<OwnersInquiry<?>> open = new ArrayList<>(inquiries.size());
-        for (Inquiry<?> inquiry : inquiries) {
-            open.add(new OwnersInquiry<>(inquiry, nodes, readings, taking));
-        }
+        List<OwnersInquiry<?>> open = new ArrayList<>();
+        inquiries.forEach(
+                (readings, some) -> {
+                    for (Inquiry<?> inquiry : some) {
+                        open.add(new OwnersInquiry<>(inquiry, nodes, readings, taking));
+                    }
+                });
         while (!open.isEmpty()) {
             try {
+                Map<NodeId, PeersShards<?>> lastSent = new HashMap<>();
                 for (OwnersInquiry<?> inquiry : open) {
-                    inquiry.send(open.size() == 1);
+                    inquiry.send(open.size() == 1, lastSent);
                 }
                 open.forEach(OwnersInquiry::askHere);
                 open.forEach(OwnersInquiry::receive);
@@ -87,8 +96,9 @@ final class OwnersInquiry<A> {
 
     /**
      * @param alone whether the thread has no other question to see to
+     * @param lastSent to each peer in this round
      */
-    private void send(boolean alone) {
+    private void send(boolean alone, Map<NodeId, PeersShards<?>> lastSent) {
         Map<NodeId, List<FailoverShardSource>> byOwner = new LinkedHashMap<>();
         for (FailoverShardSource shard : left) {
             NodeId owner = shard.wholeOwner();
@@ -103,7 +113,8 @@ final class OwnersInquiry<A> {
         byOwner.forEach(
                 (owner, some) -> {
                     PeersShards<A> ofPeer = new PeersShards<>(nodes.peers.peer(owner), some, each);
-                    if (ofPeer.send(question, readings)) {
+                    if (ofPeer.send(question, readings, lastSent.get(owner))) {
+                        lastSent.put(owner, ofPeer);
                         sent.add(ofPeer);
                     } else {
                         calls.add(() -> ofPeer.ask(question, readings));

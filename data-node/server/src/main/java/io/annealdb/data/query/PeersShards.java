@@ -36,11 +36,16 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
     /**
      * Sends the question, if it is a short one.
      *
+     * @param before was sent to the same peer, and is received first; null if none is
      * @return whether {@link #receive} is to follow; else {@link #ask} is
      */
-    boolean send(Question<A> question, ShardReadings readings) {
+    boolean send(Question<A> question, ShardReadings readings, PeersShards<?> before) {
         reachableWhenSent = readings.reachable(peer.node());
-        sent = peer.send(List.copyOf(open.keySet()), question);
+        List<ShardId> shards = List.copyOf(open.keySet());
+        sent =
+                before == null
+                        ? peer.send(shards, question)
+                        : peer.send(shards, question, before.sent.orElseThrow());
         return sent.isPresent();
     }
 

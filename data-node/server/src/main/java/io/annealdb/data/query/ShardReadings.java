@@ -26,7 +26,7 @@ final class ShardReadings {
     private final QueryMemory.Room room;
     private final SortedMap<ShardId, String> incomplete = new TreeMap<>();
     private final Set<ShardId> onlyDebts = new HashSet<>();
-    private final Set<NodeId> unreachable = new HashSet<>();
+    private final Set<NodeId> unreachable;
     private final Set<String> notes = new LinkedHashSet<>();
     private boolean sealed;
 
@@ -34,6 +34,18 @@ final class ShardReadings {
      * @param named gives a message that has numbers of nodes with their names
      */
     ShardReadings(QueryRequest request, RunningQuery query, UnaryOperator<String> named) {
+        this(request, query, named, new HashSet<>());
+    }
+
+    /**
+     * @param unreachable shared by statements that ask at the same time, and wait once for a node
+     */
+    ShardReadings(
+            QueryRequest request,
+            RunningQuery query,
+            UnaryOperator<String> named,
+            Set<NodeId> unreachable) {
+        this.unreachable = unreachable;
         this.named = named;
         this.request = request;
         this.query = query;

@@ -31,7 +31,9 @@ import io.annealdb.query.statement.SelectExecutor;
 import io.annealdb.query.statement.ShowExecutor;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -131,22 +133,43 @@ public final class StatementExecutor implements Statements {
         return execute(statement, request, running, true);
     }
 
+    @Override
+    public List<StatementAnswer> prepareTogether(
+            List<SelectStatement> selects, QueryRequest request, RunningQuery running) {
+        if (request.mode() != ReadMode.CLUSTER || cluster.image().dataNodes().size() < 2) {
+            return List.of();
+        }
+        Set<NodeId> unreachable = new HashSet<>();
+        return new JointSelects(
+                        shards,
+                        running.room(),
+                        () -> new ShardReadings(request, running, this::withNames, unreachable),
+                        readings -> contextOf(request, readings))
+                .prepare(selects);
+    }
+
+    private String withNames(String text) {
+        return cluster.image().withNames(text);
+    }
+
+    private QueryContext contextOf(QueryRequest request, ShardReadings readings) {
+        return new QueryContext(
+                request.database(),
+                request.retentionPolicy(),
+                nowNanos(),
+                settings.limits(),
+                readings.query().cancelled(),
+                readings.room(),
+                readings::note);
+    }
+
     private StatementAnswer execute(
             Statement statement, QueryRequest request, RunningQuery running, boolean readLater) {
         // A delete goes to all nodes, so what it checks is not that of one.
         QueryRequest reading =
                 statement instanceof DeletingStatement ? request.ofCluster() : request;
-        ShardReadings readings =
-                new ShardReadings(reading, running, text -> cluster.image().withNames(text));
-        QueryContext context =
-                new QueryContext(
-                        request.database(),
-                        request.retentionPolicy(),
-                        nowNanos(),
-                        settings.limits(),
-                        running.cancelled(),
-                        readings.room(),
-                        readings::note);
+        ShardReadings readings = new ShardReadings(reading, running, this::withNames);
+        QueryContext context = contextOf(request, readings);
         context.checkCancelled();
         ImageCatalog catalog = new ImageCatalog(cluster, request.access());
         try {

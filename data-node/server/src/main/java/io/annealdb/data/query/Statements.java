@@ -1,6 +1,8 @@
 package io.annealdb.data.query;
 
+import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The door to queries. Any thread may use it. */
@@ -34,5 +36,17 @@ public interface Statements {
     default StatementAnswer prepare(
             Statement statement, QueryRequest request, RunningQuery running) {
         return execute(statement, request, running);
+    }
+
+    /**
+     * As {@link #prepare}, for SELECTs without INTO that follow one another: their first reads
+     * share one round trip.
+     *
+     * @return the answers to some of the first, perhaps to none; the others, as one that fails, are
+     *     to be executed by themselves
+     */
+    default List<StatementAnswer> prepareTogether(
+            List<SelectStatement> selects, QueryRequest request, RunningQuery running) {
+        return List.of();
     }
 }

@@ -333,6 +333,11 @@ final class GrpcPeer implements Peer {
     }
 
     @Override
+    public <A> Optional<Sent<A>> send(List<ShardId> shards, Question<A> question, Sent<?> before) {
+        return questions.send(shards, question, ((SentQuestion<?>) before).call()::sendNext);
+    }
+
+    @Override
     public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
         return RemoteBatch.send(this, inOrder, question);
     }

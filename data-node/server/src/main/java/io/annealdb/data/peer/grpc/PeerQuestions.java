@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Picks the call that a question to a peer's shards travels in: a short one, one for several
@@ -211,39 +212,42 @@ final class PeerQuestions {
                         });
     }
 
-    @SuppressWarnings("unchecked") // planned totals are what is asked for then
     <A> Optional<Sent<A>> send(List<ShardId> shards, Question<A> question) {
-        if (question instanceof Question.Planned planned) {
-            PlannedCall call = new PlannedCall(shards, planned, fields);
-            return (Optional<Sent<A>>)
-                    (Optional<?>)
-                            send(
-                                    ShortQuestion.newBuilder().setPlanned(call.request()),
-                                    shards,
-                                    planned,
-                                    (answer, answers) ->
-                                            call.take(answer.getPlanned(), node, answers));
-        }
-        if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
-            return send(
-                    ShortQuestion.newBuilder().setNames(QuestionMessages.encode(shards, question)),
-                    shards,
-                    question,
-                    (answer, answers) ->
-                            answer.getNamesList()
-                                    .forEach(reader(question, shards.size(), answers)));
-        }
-        return Optional.empty();
+        return send(shards, question, shortCalls::send);
     }
 
-    private <A> Optional<Sent<A>> send(
-            ShortQuestion.Builder message,
+    /**
+     * @param call sends the bytes of the question, as {@link ShortCalls#send}
+     */
+    @SuppressWarnings("unchecked") // planned totals are what is asked for then
+    <A> Optional<Sent<A>> send(
             List<ShardId> shards,
             Question<A> question,
-            BiConsumer<ShortAnswer, Answers<A>> reading) {
-        return shortCalls
-                .send(message.build().toByteArray())
-                .map(call -> new SentQuestion<>(peer, shards, question, call, reading));
+            Function<byte[], Optional<ShortCalls.Sent>> call) {
+        if (question instanceof Question.Planned planned) {
+            PlannedCall totals = new PlannedCall(shards, planned, fields);
+            ShortQuestion message = ShortQuestion.newBuilder().setPlanned(totals.request()).build();
+            BiConsumer<ShortAnswer, Answers<Question.PlannedTotals>> reading =
+                    (answer, answers) -> totals.take(answer.getPlanned(), node, answers);
+            return call.apply(message.toByteArray())
+                    .map(
+                            sent ->
+                                    (Sent<A>)
+                                            new SentQuestion<>(
+                                                    peer, shards, planned, sent, reading));
+        }
+        if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
+            ShortQuestion message =
+                    ShortQuestion.newBuilder()
+                            .setNames(QuestionMessages.encode(shards, question))
+                            .build();
+            BiConsumer<ShortAnswer, Answers<A>> reading =
+                    (answer, answers) ->
+                            answer.getNamesList().forEach(reader(question, shards.size(), answers));
+            return call.apply(message.toByteArray())
+                    .map(sent -> new SentQuestion<>(peer, shards, question, sent, reading));
+        }
+        return Optional.empty();
     }
 
     /**

@@ -33,6 +33,10 @@ final class SentQuestion<A> implements Peer.Sent<A> {
         this.reading = reading;
     }
 
+    ShortCalls.Sent call() {
+        return call;
+    }
+
     @Override
     public void receive(Peer.Answers<A> answers) {
         ShortAnswer answer;

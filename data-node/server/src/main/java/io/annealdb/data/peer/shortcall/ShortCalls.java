@@ -29,7 +29,10 @@ public final class ShortCalls implements Closeable {
     private static final int CONNECTIONS_MAX = 16;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
-    /** Fits into a socket's buffers: a write has no deadline, and the node may be paused. */
+    /**
+     * Of the calls on one connection. It fits into a socket's buffers: a write has no deadline, and
+     * the node may be paused.
+     */
     static final int QUESTION_BYTES_MAX = 64 << 10;
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
@@ -112,13 +115,42 @@ public final class ShortCalls implements Closeable {
         this.silence = silence;
     }
 
+    /**
+     * A connection while calls are on it; answers come in their order. For one thread at a time.
+     */
+    private static final class Taken {
+        private final Frames frames;
+        private int sent;
+        private int sentBytes;
+        private int answered;
+        private int open;
+
+        Taken(Frames frames) {
+            this.frames = frames;
+        }
+    }
+
     /** A call that one thread sends, and whose answer one thread takes. */
     public final class Sent implements AutoCloseable {
+        private final Taken connection;
         private final Frames frames;
-        private boolean answered;
+        private final int index;
 
-        private Sent(Frames frames) {
-            this.frames = frames;
+        private Sent(Taken connection, int index) {
+            this.connection = connection;
+            this.frames = connection.frames;
+            this.index = index;
+            connection.open++;
+        }
+
+        /**
+         * As {@link ShortCalls#send}, on the same connection as far as it has room. The answers of
+         * such calls are to be taken in their order.
+         */
+        public Optional<Sent> sendNext(byte[] question) {
+            return connection.sentBytes + question.length > QUESTION_BYTES_MAX
+                    ? send(question)
+                    : write(connection, question);
         }
 
         /**
@@ -128,13 +160,16 @@ public final class ShortCalls implements Closeable {
          * @throws RuntimeException of {@link Callee#silent}
          */
         public byte[] answer() throws IOException {
+            if (connection.answered != index) {
+                throw new IOException("an earlier call on its connection has no answer");
+            }
             Frame answer = next();
             try {
                 identity.incoming(answer.envelope());
             } catch (StatusRuntimeException e) {
                 throw new IOException("the answer is refused", e);
             }
-            answered = !frames.isAhead(); // one that answers twice is not understood
+            connection.answered++;
             return answer.body();
         }
 
@@ -157,10 +192,14 @@ public final class ShortCalls implements Closeable {
             }
         }
 
-        /** Gives the connection back; one whose answer was not taken is closed. */
+        /** The last one gives the connection back; it is closed if an answer was not taken. */
         @Override
         public void close() {
-            if (answered) {
+            if (--connection.open > 0) {
+                return;
+            }
+            // One that answers twice is not understood.
+            if (connection.answered == connection.sent && !frames.isAhead()) {
                 giveBack(frames);
             } else {
                 discard(frames);
@@ -176,16 +215,19 @@ public final class ShortCalls implements Closeable {
      */
     public Optional<Sent> send(byte[] question) {
         Frames frames = question.length > QUESTION_BYTES_MAX ? null : take();
-        if (frames == null) {
-            return Optional.empty();
-        }
+        return frames == null ? Optional.empty() : write(new Taken(frames), question);
+    }
+
+    private Optional<Sent> write(Taken connection, byte[] question) {
+        Sent call = new Sent(connection, connection.sent++);
+        connection.sentBytes += question.length;
         try {
-            frames.write(identity.outgoing(), question);
+            connection.frames.write(identity.outgoing(), question);
         } catch (IOException e) {
-            discard(frames);
+            call.close();
             return Optional.empty();
         }
-        return Optional.of(new Sent(frames));
+        return Optional.of(call);
     }
 
     /** Whether there is a connection, idle or not. */

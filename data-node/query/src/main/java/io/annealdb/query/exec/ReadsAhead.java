@@ -1,0 +1,132 @@
+package io.annealdb.query.exec;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.query.QueryException;
+import io.annealdb.query.QueryMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+
+/**
+ * Saves a statement of several reads a round trip for each: the short reads that it expects are
+ * sent with the first one, and their answers wait for their turn. An answer serves only a read that
+ * is equal, so a wrong expectation costs work, and changes no result. For one statement and one
+ * thread.
+ *
+ * <pre>
+ *   expect A, B, C ─▶ read A: asks A, B, C ─▶ read B: has its answers ─▶ read D: asks D
+ * </pre>
+ */
+public final class ReadsAhead implements AutoCloseable {
+    /** Of one round trip. A peer answers them one after the other. */
+    public static final int AT_ONCE_MAX = 16;
+
+    /** Answers that wait take at most this part of what a query may read piece by piece. */
+    private static final int SHARE = 4;
+
+    private final Assumptions assumptions;
+    private final AtomicLong bytesLeft;
+    private final List<ExpectedRead<?>> expected = new ArrayList<>();
+
+    /**
+     * @param bytesLeft a {@link #budget}; the statements of a query may share one
+     */
+    public ReadsAhead(Assumptions assumptions, AtomicLong bytesLeft) {
+        this.assumptions = assumptions;
+        this.bytesLeft = bytesLeft;
+    }
+
+    /** Bytes of heap for answers that wait. */
+    public static AtomicLong budget(QueryMemory.Room room) {
+        return new AtomicLong(room.share() / SHARE);
+    }
+
+    Assumptions assumptions() {
+        return assumptions;
+    }
+
+    /** In the order in which they will be wanted. */
+    <A> void expect(List<ShardSource> shards, ShortRead<A> form) {
+        if (!shards.isEmpty()) {
+            expected.add(new ExpectedRead<>(shards, form, bytesLeft));
+        }
+    }
+
+    boolean expectsAny() {
+        return !expected.isEmpty();
+    }
+
+    /**
+     * Gives the answers of shards that have little to read.
+     *
+     * @param each may take answers of other shards too
+     * @throws OutdatedPlanException if what is assumed does not hold
+     */
+    <A> void read(List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+        try (ExpectedRead<A> wanted = take(shards, form)) {
+            if (wanted != null && (wanted.isAsked() || askWithNext(wanted))) {
+                wanted.giveTo(each);
+                if (wanted.hasOverflowed()) {
+                    dropUnasked(); // theirs would be as large
+                }
+                return;
+            }
+        }
+        if (!shards.isEmpty()) {
+            assumptions.read(List.of(new LittleRead<>(shards, form, each)));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // its form is equal
+    private <A> ExpectedRead<A> take(List<ShardSource> shards, ShortRead<A> form) {
+        int index = Iterables.indexOf(expected, read -> read.is(shards, form));
+        return index < 0 ? null : (ExpectedRead<A>) expected.remove(index);
+    }
+
+    /** False if memory has no room for them together: each has its own way out of that. */
+    private boolean askWithNext(ExpectedRead<?> wanted) {
+        List<LittleRead<?>> reads = new ArrayList<>();
+        reads.add(wanted.ask(false));
+        reads.addAll(next(AT_ONCE_MAX - 1));
+        try {
+            assumptions.read(reads);
+            return true;
+        } catch (QueryException e) {
+            close();
+            if (reads.size() > 1 && e.isTooCostly()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private List<LittleRead<?>> next(int count) {
+        List<LittleRead<?>> reads = new ArrayList<>();
+        for (ExpectedRead<?> read : expected) {
+            if (!read.isAsked() && reads.size() < count) {
+                reads.add(read.ask(true));
+            }
+        }
+        return reads;
+    }
+
+    private void dropUnasked() {
+        expected.removeIf(read -> !read.isAsked());
+    }
+
+    /**
+     * The first reads and all checks, for a caller who asks them together with those of other
+     * statements. {@link Assumptions#verify} is to follow.
+     */
+    public List<Inquiry<?>> firstInquiries(int readsMax) {
+        return assumptions.withChecks(next(readsMax));
+    }
+
+    /** Nothing is expected any more. */
+    @Override
+    public void close() {
+        expected.forEach(ExpectedRead::close);
+        expected.clear();
+    }
+}

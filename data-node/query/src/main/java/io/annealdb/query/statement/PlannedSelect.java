@@ -1,0 +1,72 @@
+package io.annealdb.query.statement;
+
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryException;
+import io.annealdb.query.QueryResult;
+import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.exec.Assumptions;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.ShardCatalog;
+import io.annealdb.query.select.SelectStart;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A SELECT whose first round trip is shared with other statements. For one thread.
+ *
+ * <pre>
+ *   {@link #plan} ─▶ the caller asks ─▶ {@link #result}
+ *     └──── anything fails ──┴─▶ {@link #abandon}
+ * </pre>
+ */
+public final class PlannedSelect {
+    private final SelectStatement statement;
+    private final ShardCatalog shards;
+    private final QueryContext context;
+    private final QueryContext attempt;
+    private final SelectStart start;
+
+    /**
+     * @param aheadBytes as {@link io.annealdb.query.exec.ReadsAhead#budget}, for all of them
+     */
+    public PlannedSelect(
+            SelectStatement statement,
+            ShardCatalog shards,
+            AtomicLong aheadBytes,
+            QueryContext context) {
+        this.statement = statement;
+        this.shards = shards;
+        this.context = context;
+        this.attempt = context.part();
+        this.start = new SelectStart(shards, Assumptions.of(shards), aheadBytes, attempt);
+    }
+
+    /**
+     * @return what shards are to be asked
+     * @throws QueryException or {@link OutdatedPlanException} if it is to be executed by itself
+     */
+    public List<Inquiry<?>> plan(int readsMax) {
+        return start.beginWithOthers(statement, readsMax);
+    }
+
+    /**
+     * As {@link SelectExecutor#prepare}, once shards have answered.
+     *
+     * @throws QueryException with InfluxDB's text
+     */
+    public QueryResult result() {
+        try {
+            return start.answered();
+        } catch (OutdatedPlanException e) {
+            abandon();
+            return new SelectExecutor(shards).prepare(statement, context);
+        }
+    }
+
+    /** Gives back all that it holds. */
+    public void abandon() {
+        start.abandon();
+        attempt.room().close();
+    }
+}

@@ -51,6 +51,9 @@ class AssumedNamesTest {
                 "SELECT * FROM (SELECT last(v) FROM m GROUP BY host), (SELECT v FROM n LIMIT 1)",
                 "SELECT sum(*) FROM (SELECT * FROM (SELECT min(v) FROM m), (SELECT max(v) FROM n))",
                 "SELECT integral(v), mean(w) FROM m GROUP BY host",
+                "SELECT count(v) FROM m GROUP BY host SLIMIT 1",
+                "SELECT v FROM m GROUP BY * SLIMIT 2",
+                "SELECT * FROM /.*/ GROUP BY * LIMIT 1 SLIMIT 1",
                 "SELECT sum(*) FROM (SELECT max(*) FROM (SELECT * FROM m) GROUP BY host)");
     }
 
@@ -58,8 +61,8 @@ class AssumedNamesTest {
         return Stream.concat(
                 ofOneRoundTrip(),
                 Stream.of(
-                        "SELECT count(v) FROM m GROUP BY host SLIMIT 1",
-                        "SELECT * FROM /.*/ GROUP BY * LIMIT 1 SLIMIT 1",
+                        "SELECT count(v) FROM m GROUP BY host SLIMIT 1 SOFFSET 2",
+                        "SELECT difference(v) FROM m GROUP BY host SLIMIT 1",
                         "SELECT mean(x) FROM m",
                         "SELECT count(*) FROM m WHERE time < 5000 GROUP BY time(500ns) LIMIT 2",
                         "SELECT * FROM m WHERE rack = 'r' LIMIT 1"));
@@ -69,6 +72,9 @@ class AssumedNamesTest {
     @MethodSource("ofOneRoundTrip")
     void aStatementThatWasAskedBeforeTakesOneRoundTrip(String statement) {
         read(statement, Contexts.withShare(ROOM));
+        if (statement.contains("SLIMIT")) {
+            read(statement, Contexts.withShare(ROOM)); // its groups are kept once its fields are
+        }
         int before = assuming.roundTrips();
 
         read(statement, Contexts.withShare(ROOM));

@@ -26,6 +26,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private boolean elsewhere;
     private Optional<KnownNames> known = Optional.empty();
     private int roundTrips;
+    private long answersLeft = Long.MAX_VALUE;
 
     FakeCluster(long groupNs, int shardsPerGroup, int runLength) {
         this.groupNs = groupNs;
@@ -53,7 +54,23 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     @Override
     public void ask(List<Inquiry<?>> inquiries) {
         roundTrips++;
-        ShardCatalog.super.ask(inquiries);
+        for (Inquiry<?> inquiry : inquiries) {
+            answer(inquiry);
+        }
+    }
+
+    private <A> void answer(Inquiry<A> inquiry) {
+        for (ShardSource shard : inquiry.shards()) {
+            if (answersLeft-- == 0) {
+                throw QueryException.tooCostly("memory nearly full");
+            }
+            inquiry.each().accept(shard, shard.ask(inquiry.question()));
+        }
+    }
+
+    /** One round trip costs too much, when so many more shards have answered. */
+    void refuseNextAfter(int answers) {
+        answersLeft = answers;
     }
 
     /** How often several shards were asked at the same time. */

@@ -1,9 +1,13 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -102,6 +106,35 @@ public final class Assumptions {
                             each.accept(part);
                         }));
         answers.keep();
+    }
+
+    /** Gives the first page of the series that each shard has. */
+    void firstPages(
+            List<ShardSource> shards,
+            Question.Series question,
+            BiConsumer<ShardSource, Page<SeriesKey>> each) {
+        Optional<KnownUnions.Key<Map<Long, Page<SeriesKey>>>> key =
+                areWorthIt(shards)
+                        ? KnownUnions.keyOfPages(shards, question.where())
+                        : Optional.empty();
+        if (key.isEmpty()) {
+            ask(new Inquiry<>(shards, question, each));
+            return;
+        }
+        KnownUnions unions = known.orElseThrow().unions();
+        Optional<KnownUnions.Union<Map<Long, Page<SeriesKey>>>> before = unions.find(key.get());
+        AssumedPages pages =
+                new AssumedPages(
+                        shards,
+                        question,
+                        before.orElseGet(() -> unions.begin(key.get(), Map.of())));
+        if (before.isPresent()) {
+            unchecked.add(pages);
+            pages.assume(each);
+        } else {
+            ask(pages.check());
+            pages.answered(each);
+        }
     }
 
     /**

@@ -69,6 +69,11 @@ final class KnownUnions {
                 : Optional.empty();
     }
 
+    /** For the first page of each shard by itself, whatever its size. */
+    static <A> Optional<Key<A>> keyOfPages(List<ShardSource> shards, SeriesPredicate where) {
+        return key(shards, where, List.of(Page.class));
+    }
+
     private static <A> Optional<Key<A>> key(
             List<ShardSource> shards, SeriesPredicate where, List<?> rest) {
         ImmutableLongArray ids =
@@ -152,8 +157,13 @@ final class KnownUnions {
             if (isSmall()) {
                 unions.put(key, this);
             } else {
-                unions.invalidate(key);
+                forget();
             }
+        }
+
+        /** The question has no answer that could be assumed. */
+        void forget() {
+            unions.invalidate(key);
         }
     }
 
@@ -166,6 +176,9 @@ final class KnownUnions {
         }
         if (names instanceof Collection<?> some) {
             return Each.sum(some, KnownUnions::heapBytes);
+        }
+        if (names instanceof Long) {
+            return 2 * ENTRY_BYTES; // a shard, with its page
         }
         return names instanceof String text ? ENTRY_BYTES + 2L * text.length() : 0;
     }

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Source;
@@ -143,6 +144,15 @@ public final class OpenShards implements AutoCloseable {
             List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
         context.checkCancelled();
         assumptions.union(shards, question, untilCancelled(each));
+    }
+
+    /** As {@link #ask}, for series that are likely to be few, and may be assumed. */
+    public void firstPages(
+            List<ShardSource> shards,
+            Question.Series question,
+            BiConsumer<ShardSource, Page<SeriesKey>> each) {
+        context.checkCancelled();
+        assumptions.firstPages(shards, question, untilCancelled(each));
     }
 
     /**

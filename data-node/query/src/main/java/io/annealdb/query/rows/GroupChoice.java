@@ -98,7 +98,7 @@ public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> sho
                         }
                     };
             for (MeasurementRead read : reads) {
-                SeriesPages pages = new SeriesPages(read, shards, sorting);
+                SeriesPages pages = new SeriesPages(read, false, shards, sorting);
                 read.sources().forEach(source -> pages.forEachUnbuffered(source, add));
             }
             limits.check(Iterators.size(series.sorted()));

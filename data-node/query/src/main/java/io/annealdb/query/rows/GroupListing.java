@@ -75,7 +75,11 @@ final class GroupListing {
             List<MeasurementRead> reads, Optional<SeriesPredicate> picked, OpenShards shards) {
         for (MeasurementRead read : reads) {
             SeriesPages pages =
-                    new SeriesPages(picked.map(read::among).orElse(read), shards, context);
+                    new SeriesPages(
+                            picked.map(read::among).orElse(read),
+                            limits.slices() && !limits.counts(),
+                            shards,
+                            context);
             for (SeriesSource source : read.sources()) {
                 if (!(source instanceof FetchedRows fetched && fetched.isEmpty())) {
                     add(read, source, pages);

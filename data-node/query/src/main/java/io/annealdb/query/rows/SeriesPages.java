@@ -26,8 +26,12 @@ final class SeriesPages {
     private final QueryContext context;
     private final Map<ShardSource, Page<SeriesKey>> firstPages = new HashMap<>();
 
-    /** Asks all shards for their first page at once: where series are few, that is all. */
-    SeriesPages(MeasurementRead read, OpenShards shards, QueryContext context) {
+    /**
+     * Asks all shards for their first page at once: where series are few, that is all.
+     *
+     * @param ofSlice whether a short read of some groups is to follow, which checks what is assumed
+     */
+    SeriesPages(MeasurementRead read, boolean ofSlice, OpenShards shards, QueryContext context) {
         this.where = read.series();
         this.shards = shards;
         this.context = context;
@@ -35,9 +39,12 @@ final class SeriesPages {
                 Each.map(
                         Each.filter(read.sources(), ShardSource.class::isInstance),
                         ShardSource.class::cast);
-        if (stored.size() > 1) {
-            long share = Math.max(1, pageBytes(context) / stored.size());
-            shards.ask(stored, question(null, share), firstPages::put);
+        Question.Series first =
+                question(null, Math.max(1, pageBytes(context) / Math.max(1, stored.size())));
+        if (ofSlice) {
+            shards.firstPages(stored, first, firstPages::put);
+        } else if (stored.size() > 1) {
+            shards.ask(stored, first, firstPages::put);
         }
     }
 

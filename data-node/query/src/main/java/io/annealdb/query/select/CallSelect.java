@@ -104,7 +104,7 @@ final class CallSelect extends SelectRun {
         Aggregation what = whatIsAsked();
         GroupTotals nothing = new GroupTotals(what, Holding.UNBOUNDED);
         for (MeasurementRead read : withValues()) {
-            ShardSequence sequence = ShardSequence.of(what, read, nothing);
+            ShardSequence sequence = ShardSequence.of(what, read, reads, nothing);
             if (isComputedThere(read, what)) {
                 asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
             } else {
@@ -337,7 +337,7 @@ final class CallSelect extends SelectRun {
 
     private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
         for (MeasurementRead read : withValues()) {
-            ShardSequence sequence = ShardSequence.of(what, read, out);
+            ShardSequence sequence = ShardSequence.of(what, read, reads, out);
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());

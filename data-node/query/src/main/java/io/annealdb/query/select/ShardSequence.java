@@ -55,9 +55,14 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
     }
 
     /**
+     * @param single the reads of the statement before they were put together
      * @param picked takes what the sources come to, one after the other
      */
-    static ShardSequence of(Aggregation what, MeasurementRead read, GroupTotals picked) {
+    static ShardSequence of(
+            Aggregation what,
+            MeasurementRead read,
+            List<MeasurementRead> single,
+            GroupTotals picked) {
         List<SeriesSource> sources = firstThenLast(read.sources());
         boolean last = isOnly("last", what);
         if (!last && !isOnly("first", what) || what.times().interval() > 0 || !read.rereadable()) {
@@ -73,8 +78,8 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
         if (!what.tags().isEmpty()) {
             return all(sources);
         }
-        List<GroupKey> groups =
-                Each.map(read.measurements(), name -> GroupKey.of(name, List.of(), List.of()));
+        List<MeasurementRead> groups =
+                Each.filter(single, each -> read.measurements().contains(each.measurement()));
         List<Aggregate> calls = Each.filter(what.calls(), call -> call.argument().field());
         // Two shard groups: the newest is made ahead of its time, and may be empty.
         long firstGroup =
@@ -98,10 +103,14 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
             long begin,
             boolean last,
             List<Aggregate> calls,
-            List<GroupKey> groups,
+            List<MeasurementRead> groups,
             GroupTotals picked) {
-        for (GroupKey group : groups) {
+        for (MeasurementRead measurement : groups) {
+            GroupKey group = GroupKey.of(measurement.measurement(), List.of(), List.of());
             for (Aggregate call : calls) {
+                if (!measurement.fields().contains(call.argument().name())) {
+                    continue; // no shard has a point for it
+                }
                 OptionalLong time = picked.pickedSoFar(group, call);
                 if (time.isEmpty() || (last ? ~time.getAsLong() : time.getAsLong()) >= begin) {
                     return false;

@@ -168,12 +168,11 @@ final class StatementRun {
     private void beginTogether(int id) {
         List<SelectStatement> selects = new ArrayList<>();
         for (Statement statement : statements.subList(id, statements.size())) {
-            if (statement.changes()
-                    || !(statement instanceof SelectStatement select)
+            if (!Statements.mayBePreparedTogether(statement)
                     || selects.size() == ReadsAhead.AT_ONCE_MAX) {
                 break;
             }
-            selects.add(select);
+            selects.add((SelectStatement) statement);
         }
         if (selects.size() > 1) {
             List<StatementAnswer> answers = executor.prepareTogether(selects, request, running);

@@ -38,9 +38,17 @@ public interface Statements {
         return execute(statement, request, running);
     }
 
+    /** Whether it is a SELECT that changes nothing, and whose first read is known with its plan. */
+    static boolean mayBePreparedTogether(Statement statement) {
+        return statement instanceof SelectStatement select
+                && !select.changes()
+                && select.seriesLimit() == 0
+                && select.seriesOffset() == 0;
+    }
+
     /**
-     * As {@link #prepare}, for SELECTs without INTO that follow one another: their first reads
-     * share one round trip.
+     * As {@link #prepare}, for such SELECTs that follow one another: their first reads share one
+     * round trip.
      *
      * @return the answers to some of the first, perhaps to none; the others, as one that fails, are
      *     to be executed by themselves

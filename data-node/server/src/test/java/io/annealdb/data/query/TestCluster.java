@@ -210,14 +210,21 @@ final class TestCluster implements ClusterView {
         List<String> rows = new ArrayList<>();
         try (RunningQuery running = executor.begin(() -> text, request.database())) {
             for (Statement statement : InfluxQl.parse(text, Map.of())) {
-                try (StatementAnswer answer = executor.execute(statement, request, running)) {
-                    while (answer.hasNext()) {
-                        ResultSeries series = answer.next();
-                        series.rows().forEachRemaining(row -> rows.add(Arrays.toString(row)));
-                    }
-                    rows.addAll(answer.warnings());
-                }
+                rows.addAll(rows(executor.execute(statement, request, running)));
             }
+        }
+        return rows;
+    }
+
+    /** Reads an answer, and closes it. */
+    static List<String> rows(StatementAnswer answer) {
+        List<String> rows = new ArrayList<>();
+        try (answer) {
+            while (answer.hasNext()) {
+                ResultSeries series = answer.next();
+                series.rows().forEachRemaining(row -> rows.add(Arrays.toString(row)));
+            }
+            rows.addAll(answer.warnings());
         }
         return rows;
     }

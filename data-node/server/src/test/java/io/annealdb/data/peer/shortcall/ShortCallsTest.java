@@ -153,6 +153,43 @@ class ShortCallsTest {
     }
 
     @Test
+    void callsInARowShareAConnectionThatIsKept() throws IOException {
+        try (ShortCalls.Sent one = sent("one");
+                ShortCalls.Sent two = one.sendNext("two".getBytes(UTF_8)).orElseThrow();
+                ShortCalls.Sent three = two.sendNext("three".getBytes(UTF_8)).orElseThrow()) {
+            await().until(() -> asked.contains("three"));
+            assertThat(one.answer()).asString(UTF_8).isEqualTo("one!");
+            assertThat(two.answer()).asString(UTF_8).isEqualTo("two!");
+            assertThat(three.answer()).asString(UTF_8).isEqualTo("three!");
+        }
+        try (ShortCalls.Sent next = calls.send("next".getBytes(UTF_8)).orElseThrow()) {
+            assertThat(next.answer()).asString(UTF_8).isEqualTo("next!");
+        }
+    }
+
+    @Test
+    void aCallNeverGetsTheAnswerOfTheOneBefore() throws IOException {
+        try (ShortCalls.Sent one = sent("one");
+                ShortCalls.Sent two = one.sendNext("two".getBytes(UTF_8)).orElseThrow()) {
+            assertThatThrownBy(two::answer).isInstanceOf(IOException.class);
+            assertThat(one.answer()).asString(UTF_8).isEqualTo("one!");
+        }
+        assertThat(asked("next")).isEqualTo("next!");
+    }
+
+    @Test
+    void callsThatASocketHasNoRoomForTakeAnotherConnection() throws IOException {
+        String half = "x".repeat(ShortCalls.QUESTION_BYTES_MAX / 2 + 1);
+        try (ShortCalls.Sent one = sent(half);
+                ShortCalls.Sent two =
+                        await().until(() -> one.sendNext(half.getBytes(UTF_8)), Optional::isPresent)
+                                .get()) {
+            assertThat(two.answer()).asString(UTF_8).isEqualTo(half + "!");
+            assertThat(one.answer()).asString(UTF_8).isEqualTo(half + "!");
+        }
+    }
+
+    @Test
     void longOnesAreWhole() throws IOException {
         String question = "0123456789".repeat(6_000);
         assertThat(asked(question)).isEqualTo(question + "!");

@@ -161,6 +161,9 @@ public final class SeriesGroups {
 
     /** Of some series those of these groups, as far as these are few enough to be named. */
     public SeriesPredicate among(SeriesPredicate series) {
+        if (!chosen) {
+            return series;
+        }
         return named().<SeriesPredicate>map(
                         named -> new SeriesPredicate.All(List.of(series, named)))
                 .orElse(series);

@@ -87,8 +87,11 @@ final class CallSelect extends SelectRun {
 
     @Override
     public void expectReads() {
-        if (limitsSeries() || mayBeNarrowed()) {
+        if (limitsSeries()) {
             return;
+        }
+        if (mayBeNarrowed() && !bound.select().lowerBound()) {
+            return; // it depends on where the values begin
         }
         RowFetch fetch = new RowFetch(shards, context);
         if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
@@ -101,7 +104,7 @@ final class CallSelect extends SelectRun {
         if (bound.aggregates().isEmpty()) {
             return;
         }
-        Aggregation what = whatIsAsked();
+        Aggregation what = whatIsAsked(narrowed());
         GroupTotals nothing = new GroupTotals(what, Holding.UNBOUNDED);
         for (MeasurementRead read : withValues()) {
             ShardSequence sequence = ShardSequence.of(what, read, reads, nothing);
@@ -180,9 +183,7 @@ final class CallSelect extends SelectRun {
     /** The groups that have rows, where no call needs stored values. */
     private Iterator<GroupKey> ofAggregates() {
         BoundSelect whole = bound;
-        if (mayBeNarrowed()) {
-            narrow(reads.get(0));
-        }
+        bound = narrowed();
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
             return wholeOrCut();
         }
@@ -271,25 +272,33 @@ final class CallSelect extends SelectRun {
         return bound.dimensions().isEmpty() && reads.size() == 1 && BucketLimit.mayNarrow(bound);
     }
 
-    /** Leaves out the time of buckets that LIMIT will not show, if each call has a result. */
-    private void narrow(MeasurementRead read) {
-        if (read.hasAny() && read.everyRowCounts() && sent(whatIsAsked(), read).isBasic()) {
-            bound =
-                    BucketLimit.narrowed(
-                            bound,
-                            edges -> {
-                                GroupTotals picked = new GroupTotals(edges, context.holding());
-                                asked.merge(
-                                        ShardSequence.all(read.sources()),
-                                        new Question.Totals(read.series(), edges),
-                                        picked);
-                                return picked;
-                            });
+    /** Without the time of buckets that LIMIT will not show, if each call has a result. */
+    private BoundSelect narrowed() {
+        if (!mayBeNarrowed()) {
+            return bound;
         }
+        MeasurementRead read = reads.get(0);
+        if (!read.hasAny() || !read.everyRowCounts() || !sent(whatIsAsked(), read).isBasic()) {
+            return bound;
+        }
+        return BucketLimit.narrowed(
+                bound,
+                edges -> {
+                    GroupTotals picked = new GroupTotals(edges, context.holding());
+                    asked.merge(
+                            ShardSequence.all(read.sources()),
+                            new Question.Totals(read.series(), edges),
+                            picked);
+                    return picked;
+                });
     }
 
     private Aggregation whatIsAsked() {
-        return new Aggregation(tags, bound.aggregates(), bound.select().times());
+        return whatIsAsked(bound);
+    }
+
+    private Aggregation whatIsAsked(BoundSelect of) {
+        return new Aggregation(tags, of.aggregates(), of.select().times());
     }
 
     /** Whether shards can say what their rows come to, so that no row is looked at here. */

@@ -22,8 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class PlannedSelect {
     private final SelectStatement statement;
-    private final ShardCatalog shards;
-    private final QueryContext context;
     private final QueryContext attempt;
     private final SelectStart start;
 
@@ -36,8 +34,6 @@ public final class PlannedSelect {
             AtomicLong aheadBytes,
             QueryContext context) {
         this.statement = statement;
-        this.shards = shards;
-        this.context = context;
         this.attempt = context.part();
         this.start = new SelectStart(shards, Assumptions.of(shards), aheadBytes, attempt);
     }
@@ -53,15 +49,10 @@ public final class PlannedSelect {
     /**
      * As {@link SelectExecutor#prepare}, once shards have answered.
      *
-     * @throws QueryException with InfluxDB's text
+     * @throws OutdatedPlanException if it is to be executed by itself
      */
     public QueryResult result() {
-        try {
-            return start.answered();
-        } catch (OutdatedPlanException e) {
-            abandon();
-            return new SelectExecutor(shards).prepare(statement, context);
-        }
+        return start.answered();
     }
 
     /** Gives back all that it holds. */

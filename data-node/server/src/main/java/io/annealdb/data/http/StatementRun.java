@@ -13,9 +13,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.ast.DeletingStatement;
-import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
-import io.annealdb.query.exec.ReadsAhead;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -53,7 +51,7 @@ final class StatementRun {
     private final long chunkRows;
     private long rowsLeft; // of an answer in one piece
     private final List<Begun> begun = new ArrayList<>();
-    private boolean beginsTogether = true; // until that has failed once
+    private Statements.Joint joint = Statements.Joint.NONE;
     private boolean sealed;
     private boolean unavailable;
     private String error = "";
@@ -156,6 +154,7 @@ final class StatementRun {
             }
             format.finish();
         } finally {
+            joint.close();
             for (Begun one : begun) {
                 if (one.answer != null) {
                     one.answer.close();
@@ -164,32 +163,27 @@ final class StatementRun {
         }
     }
 
-    /** Begins the SELECTs that follow one another from here on, if they are several. */
-    private void beginTogether(int id) {
-        List<SelectStatement> selects = new ArrayList<>();
-        for (Statement statement : statements.subList(id, statements.size())) {
-            if (!Statements.mayBePreparedTogether(statement)
-                    || selects.size() == ReadsAhead.AT_ONCE_MAX) {
-                break;
-            }
-            selects.add((SelectStatement) statement);
+    private StatementAnswer answer(int id, boolean readLater) {
+        Optional<StatementAnswer> next = joint.next(readLater);
+        // What is read later is not to hold answers until then.
+        if (next.isEmpty() && !readLater && id + 1 < statements.size()) {
+            joint =
+                    executor.beginTogether(
+                            statements.subList(id, statements.size()), request, running);
+            next = joint.next(false);
         }
-        if (selects.size() > 1) {
-            List<StatementAnswer> answers = executor.prepareTogether(selects, request, running);
-            answers.forEach(answer -> begun.add(new Begun(answer, null)));
-            beginsTogether = !answers.isEmpty();
+        if (next.isPresent()) {
+            return next.get();
         }
+        return readLater
+                ? executor.prepare(statements.get(id), request, running)
+                : executor.execute(statements.get(id), request, running);
     }
 
     private Begun begin(int id, boolean readLater) {
         Begun one;
         try {
-            Statement statement = statements.get(id);
-            StatementAnswer answer =
-                    readLater
-                            ? executor.prepare(statement, request, running)
-                            : executor.execute(statement, request, running);
-            one = new Begun(answer, null);
+            one = new Begun(answer(id, readLater), null);
         } catch (QueryException e) {
             unavailable |= e.passes();
             one = new Begun(null, e.getMessage());
@@ -219,9 +213,6 @@ final class StatementRun {
 
     /** False if it ended with an error, which is written. */
     private boolean write(int id) {
-        if (id == begun.size() && beginsTogether) {
-            beginTogether(id);
-        }
         Begun one = id < begun.size() ? begun.get(id) : begin(id, false);
         if (one.error != null) {
             fail(id, one.error);

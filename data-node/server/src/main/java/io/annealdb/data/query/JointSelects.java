@@ -1,9 +1,11 @@
 package io.annealdb.data.query;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.ast.Statement;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OutdatedPlanException;
 import io.annealdb.query.exec.ReadsAhead;
@@ -14,21 +16,31 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins several SELECTs of a request with one round trip. No failure is reported here: a statement
- * that has one is left to be executed by itself, when its turn has come. For one use.
+ * Several SELECTs of a request that share their first round trip. After a failure there, those that
+ * it concerns are executed by themselves: so each has its own error, when its turn has come.
  */
-final class JointSelects {
+final class JointSelects implements Statements.Joint {
     private static final Logger LOG = LoggerFactory.getLogger(JointSelects.class);
 
     /** No more are planned once the query holds this part of its share: the first needs room. */
     private static final int PLANS_SHARE = 8;
+
+    /** Their request. A node that has not answered one of them is not asked by the others. */
+    interface Request {
+        /** For one more statement. */
+        ShardReadings readings();
+
+        QueryContext contextOf(ShardReadings readings);
+
+        /** Executes one by itself. */
+        StatementAnswer alone(SelectStatement select, boolean readLater);
+    }
 
     private record Planned(PlannedSelect select, ShardReadings readings) {
         void abandon() {
@@ -37,63 +49,72 @@ final class JointSelects {
         }
     }
 
-    private final ClusterShards shards;
-    private final QueryMemory.Room room;
-    private final Supplier<ShardReadings> readings;
-    private final Function<ShardReadings, QueryContext> contexts;
+    private final Request request;
+    private final Deque<SelectStatement> left;
 
-    /** Those that have no answer yet. */
+    /** Of the first of those that are left. */
     private final Deque<Planned> planned = new ArrayDeque<>();
 
-    /**
-     * @param room of the query
-     * @param readings of one more statement
-     */
-    JointSelects(
-            ClusterShards shards,
-            QueryMemory.Room room,
-            Supplier<ShardReadings> readings,
-            Function<ShardReadings, QueryContext> contexts) {
-        this.shards = shards;
-        this.room = room;
-        this.readings = readings;
-        this.contexts = contexts;
+    private JointSelects(List<SelectStatement> selects, Request request) {
+        this.request = request;
+        this.left = new ArrayDeque<>(selects);
     }
 
-    /** As {@link Statements#prepareTogether}. */
-    List<StatementAnswer> prepare(List<SelectStatement> selects) {
-        List<StatementAnswer> answers = new ArrayList<>();
-        try {
-            shards.askTogether(plan(selects));
-            while (!planned.isEmpty()) {
-                Planned next = planned.peek();
-                answers.add(
-                        new ShardedAnswer(
-                                next.select.result(), next.readings, next.readings.room()));
-                planned.remove();
+    /** The first of some statements, as far as they change nothing and are sure to gain. */
+    static List<SelectStatement> firstOf(List<Statement> statements) {
+        List<SelectStatement> selects = new ArrayList<>();
+        for (Statement statement : Iterables.limit(statements, ReadsAhead.AT_ONCE_MAX)) {
+            // A slice is found with the first read, by names that are assumed until then.
+            if (!(statement instanceof SelectStatement select)
+                    || select.changes()
+                    || select.seriesLimit() != 0
+                    || select.seriesOffset() != 0) {
+                break;
             }
+            selects.add(select);
+        }
+        return selects;
+    }
+
+    /**
+     * Plans them, and waits for that round trip.
+     *
+     * @param selects as {@link #firstOf} has them
+     * @param room of the query
+     */
+    static JointSelects begin(
+            List<SelectStatement> selects,
+            Request request,
+            ClusterShards shards,
+            QueryMemory.Room room) {
+        JointSelects joint = new JointSelects(selects, request);
+        try {
+            shards.askTogether(joint.plan(shards, room));
         } catch (QueryException | StackOverflowError again) {
-            // It is reported by the statement that has it.
+            joint.close();
         } catch (RuntimeException e) {
             LOG.warn("Statements that were begun together are executed one by one.", e);
-        } finally {
-            planned.forEach(Planned::abandon);
+            joint.close();
         }
-        return answers;
+        return joint;
     }
 
-    private Map<ShardReadings, List<Inquiry<?>>> plan(List<SelectStatement> selects) {
+    private Map<ShardReadings, List<Inquiry<?>>> plan(ClusterShards shards, QueryMemory.Room room) {
         Map<ShardReadings, List<Inquiry<?>>> inquiries = new LinkedHashMap<>();
         AtomicLong aheadBytes = ReadsAhead.budget(room);
-        for (SelectStatement select : selects) {
-            ShardReadings own = readings.get();
+        for (SelectStatement select : left) {
+            ShardReadings readings = request.readings();
             PlannedSelect plan =
-                    new PlannedSelect(select, shards.readBy(own), aheadBytes, contexts.apply(own));
-            planned.add(new Planned(plan, own));
+                    new PlannedSelect(
+                            select,
+                            shards.readBy(readings),
+                            aheadBytes,
+                            request.contextOf(readings));
+            planned.add(new Planned(plan, readings));
             try {
                 SystemSources.refuse(select.sources());
-                inquiries.put(own, plan.plan(Math.max(1, ReadsAhead.AT_ONCE_MAX / selects.size())));
-            } catch (QueryException | OutdatedPlanException e) {
+                inquiries.put(readings, plan.plan(ReadsAhead.AT_ONCE_MAX / left.size()));
+            } catch (QueryException | OutdatedPlanException again) {
                 planned.removeLast().abandon();
                 break;
             }
@@ -102,5 +123,33 @@ final class JointSelects {
             }
         }
         return inquiries;
+    }
+
+    @Override
+    public Optional<StatementAnswer> next(boolean readLater) {
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        SelectStatement select = left.remove();
+        Planned next = planned.poll();
+        if (next != null) {
+            try {
+                return Optional.of(
+                        new ShardedAnswer(
+                                next.select.result(), next.readings, next.readings.room()));
+            } catch (OutdatedPlanException e) {
+                next.abandon();
+            } catch (RuntimeException | Error e) {
+                next.abandon();
+                throw e;
+            }
+        }
+        return Optional.of(request.alone(select, readLater));
+    }
+
+    @Override
+    public void close() {
+        planned.forEach(Planned::abandon);
+        planned.clear();
     }
 }

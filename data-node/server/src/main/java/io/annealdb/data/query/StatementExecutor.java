@@ -134,18 +134,43 @@ public final class StatementExecutor implements Statements {
     }
 
     @Override
-    public List<StatementAnswer> prepareTogether(
-            List<SelectStatement> selects, QueryRequest request, RunningQuery running) {
-        if (request.mode() != ReadMode.CLUSTER || cluster.image().dataNodes().size() < 2) {
-            return List.of();
+    public Joint beginTogether(
+            List<Statement> statements, QueryRequest request, RunningQuery running) {
+        List<SelectStatement> selects = JointSelects.firstOf(statements);
+        if (selects.size() < 2
+                || request.mode() != ReadMode.CLUSTER
+                || cluster.image().dataNodes().size() < 2) {
+            return Joint.NONE;
         }
-        Set<NodeId> unreachable = new HashSet<>();
-        return new JointSelects(
-                        shards,
-                        running.room(),
-                        () -> new ShardReadings(request, running, this::withNames, unreachable),
-                        readings -> contextOf(request, readings))
-                .prepare(selects);
+        return JointSelects.begin(
+                selects, new JointRequest(request, running), shards, running.room());
+    }
+
+    private final class JointRequest implements JointSelects.Request {
+        private final QueryRequest request;
+        private final RunningQuery running;
+        private final Set<NodeId> unreachable = new HashSet<>();
+
+        JointRequest(QueryRequest request, RunningQuery running) {
+            this.request = request;
+            this.running = running;
+        }
+
+        @Override
+        public ShardReadings readings() {
+            return new ShardReadings(
+                    request, running, StatementExecutor.this::withNames, unreachable);
+        }
+
+        @Override
+        public QueryContext contextOf(ShardReadings readings) {
+            return StatementExecutor.this.contextOf(request, readings);
+        }
+
+        @Override
+        public StatementAnswer alone(SelectStatement select, boolean readLater) {
+            return execute(select, request, readings(), readLater);
+        }
     }
 
     private String withNames(String text) {
@@ -168,7 +193,15 @@ public final class StatementExecutor implements Statements {
         // A delete goes to all nodes, so what it checks is not that of one.
         QueryRequest reading =
                 statement instanceof DeletingStatement ? request.ofCluster() : request;
-        ShardReadings readings = new ShardReadings(reading, running, this::withNames);
+        return execute(
+                statement,
+                request,
+                new ShardReadings(reading, running, this::withNames),
+                readLater);
+    }
+
+    private StatementAnswer execute(
+            Statement statement, QueryRequest request, ShardReadings readings, boolean readLater) {
         QueryContext context = contextOf(request, readings);
         context.checkCancelled();
         ImageCatalog catalog = new ImageCatalog(cluster, request.access());

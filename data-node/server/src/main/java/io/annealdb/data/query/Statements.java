@@ -1,8 +1,8 @@
 package io.annealdb.data.query;
 
-import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The door to queries. Any thread may use it. */
@@ -38,23 +38,29 @@ public interface Statements {
         return execute(statement, request, running);
     }
 
-    /** Whether it is a SELECT that changes nothing, and whose first read is known with its plan. */
-    static boolean mayBePreparedTogether(Statement statement) {
-        return statement instanceof SelectStatement select
-                && !select.changes()
-                && select.seriesLimit() == 0
-                && select.seriesOffset() == 0;
+    /** Statements that were begun together. For one thread. */
+    interface Joint extends AutoCloseable {
+        /** Of no statements. */
+        Joint NONE = readLater -> Optional.empty();
+
+        /**
+         * As {@link #execute} or {@link #prepare}, for the next of them.
+         *
+         * @return empty after the last
+         */
+        Optional<StatementAnswer> next(boolean readLater);
+
+        /** Gives back what those hold whose answers were not taken. */
+        @Override
+        default void close() {}
     }
 
     /**
-     * As {@link #prepare}, for such SELECTs that follow one another: their first reads share one
-     * round trip.
-     *
-     * @return the answers to some of the first, perhaps to none; the others, as one that fails, are
-     *     to be executed by themselves
+     * Begins some of the first of a request's remaining statements, so that their first reads share
+     * one round trip; perhaps none. What goes wrong is thrown when its statement is next.
      */
-    default List<StatementAnswer> prepareTogether(
-            List<SelectStatement> selects, QueryRequest request, RunningQuery running) {
-        return List.of();
+    default Joint beginTogether(
+            List<Statement> statements, QueryRequest request, RunningQuery running) {
+        return Joint.NONE;
     }
 }

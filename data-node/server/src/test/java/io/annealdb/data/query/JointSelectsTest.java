@@ -3,8 +3,10 @@ package io.annealdb.data.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.NodeId;
-import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.QueryException;
+import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,19 +38,26 @@ class JointSelectsTest {
     }
 
     private List<List<String>> together(List<String> statements) {
-        List<SelectStatement> selects =
-                InfluxQl.parse(String.join(";", statements), Map.of()).stream()
-                        .map(SelectStatement.class::cast)
-                        .toList();
-        QueryRequest request = new QueryRequest("db", "", ReadMode.CLUSTER, false);
+        return together(statements, false);
+    }
+
+    /** An error ends them, and stands in place of its answer. */
+    private List<List<String>> together(List<String> statements, boolean complete) {
+        QueryRequest request = new QueryRequest("db", "", ReadMode.CLUSTER, complete);
+        List<Statement> parsed = InfluxQl.parse(String.join(";", statements), Map.of());
+        List<List<String>> answers = new ArrayList<>();
         try (RunningQuery running = cluster.executor.begin(() -> "", "db")) {
-            List<List<String>> answers =
-                    cluster.executor.prepareTogether(selects, request, running).stream()
-                            .map(TestCluster::rows)
-                            .toList();
+            try (Statements.Joint joint =
+                    cluster.executor.beginTogether(parsed, request, running)) {
+                for (var next = joint.next(false); next.isPresent(); next = joint.next(false)) {
+                    answers.add(TestCluster.rows(next.get()));
+                }
+            } catch (QueryException e) {
+                answers.add(List.of(e.getMessage()));
+            }
             assertThat(running.room().own()).as("bytes still held").isZero();
-            return answers;
         }
+        return answers;
     }
 
     @Test
@@ -73,16 +82,52 @@ class JointSelectsTest {
     }
 
     @Test
-    void oneThatFailsIsLeftWithThoseAfterIt() {
+    void oneThatFailsDoesSoInItsTurn() {
         assertThat(together(List.of(PANEL.get(0), "SELECT v FROM nope.autogen.m", PANEL.get(1))))
-                .containsExactly(alone.get(0));
+                .containsExactly(alone.get(0), List.of("database not found: nope"));
     }
 
     @Test
-    void allAreLeftIfAPeerHasNoRoom() {
+    void noneIsReadBeforeAChangeThatComesFirst() {
+        for (String change : List.of("DELETE FROM n", "SELECT v INTO n FROM m")) {
+            assertThat(together(List.of(PANEL.get(0), PANEL.get(1), change, PANEL.get(2))))
+                    .isEqualTo(alone.subList(0, 2));
+        }
+    }
+
+    @Test
+    void aPeerThatHasNoRoomFailsTheFirst() {
         cluster.copies.get(new NodeId(3)).overloaded = true;
 
-        assertThat(together(PANEL)).isEmpty();
+        assertThat(together(PANEL)).singleElement().asString().contains("memory nearly full");
+    }
+
+    @Test
+    void silentPeersAreNotWaitedForAgainAfterAFailure() {
+        cluster.copies.get(new NodeId(2)).unreachable = true;
+        cluster.copies.get(new NodeId(3)).unreachable = true;
+
+        assertThat(together(PANEL, true))
+                .singleElement()
+                .asString()
+                .contains("complete answer required");
+
+        assertThat(cluster.shortCalls).containsOnlyOnce("received from 2", "received from 3");
+    }
+
+    @Test
+    void aLimitOfBucketsIsReadInTheSameRoundTrip() {
+        String limited =
+                "SELECT max(v) FROM m WHERE time >= 0 AND time < 12w GROUP BY time(1w) LIMIT 1";
+        List<String> answer = cluster.run(limited);
+        cluster.shortCalls.clear();
+
+        assertThat(together(List.of(limited, PANEL.get(0)))).containsExactly(answer, alone.get(0));
+
+        assertThat(cluster.shortCalls)
+                .hasSize(8)
+                .map(event -> event.startsWith("received"))
+                .isSorted();
     }
 
     @Test

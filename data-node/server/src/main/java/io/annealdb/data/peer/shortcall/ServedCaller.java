@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
 
 /**
  * Who calls on one connection. Its thread takes questions and answers them one by one; another one
@@ -31,6 +32,7 @@ final class ServedCaller {
     private final Identity identity;
     private final ShortCallServer.Service service;
     private final long idleLooksMax;
+    private final Executor writers;
     private boolean takesSigns;
     private volatile boolean answering;
     private volatile boolean asked; // since the last look
@@ -42,13 +44,16 @@ final class ServedCaller {
     /**
      * @param disconnect does not wait for a write that a frozen caller blocks, as closing TLS would
      * @param idleLooksMax after more in a row its connection is closed
+     * @param writers of signs of life, beside the thread that looks at all callers
      */
     ServedCaller(
             Frames frames,
             Runnable disconnect,
             Identity identity,
             ShortCallServer.Service service,
-            long idleLooksMax) {
+            long idleLooksMax,
+            Executor writers) {
+        this.writers = writers;
         this.frames = frames;
         this.disconnect = disconnect;
         this.identity = identity;
@@ -104,11 +109,16 @@ final class ServedCaller {
         }
         if (now && looks > 0 && takesSigns && gotOn) {
             gotOn = false;
-            try {
-                frames.writeSignOfLife();
-            } catch (IOException e) {
-                gone = true;
-            }
+            writers.execute(this::writeSignOfLife);
+        }
+    }
+
+    /** It may wait: earlier answers fill the socket of a caller that is frozen. */
+    private void writeSignOfLife() {
+        try {
+            frames.writeSignOfLife();
+        } catch (IOException e) {
+            gone = true;
         }
     }
 }

@@ -154,7 +154,8 @@ public final class ShortCallServer implements Closeable {
                             () -> closeQuietly(connection),
                             identity,
                             service,
-                            idleLooksMax);
+                            idleLooksMax,
+                            threads::execute);
             if (caller.greets(key)) {
                 stranger.cancel();
                 callers.add(caller);

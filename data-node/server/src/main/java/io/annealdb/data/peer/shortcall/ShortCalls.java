@@ -35,6 +35,9 @@ public final class ShortCalls implements Closeable {
      */
     static final int QUESTION_BYTES_MAX = 64 << 10;
 
+    /** What a call takes there beside its envelope and question, about: its head, TLS, TCP. */
+    private static final int FRAME_BYTES = 256;
+
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
     /** After so long without an answer or a sign of life the node is asked whether it lives. */
@@ -220,9 +223,10 @@ public final class ShortCalls implements Closeable {
 
     private Optional<Sent> write(Taken connection, byte[] question) {
         Sent call = new Sent(connection, connection.sent++);
-        connection.sentBytes += question.length;
+        Envelope envelope = identity.outgoing();
+        connection.sentBytes += FRAME_BYTES + envelope.getSerializedSize() + question.length;
         try {
-            connection.frames.write(identity.outgoing(), question);
+            connection.frames.write(envelope, question);
         } catch (IOException e) {
             call.close();
             return Optional.empty();

@@ -126,7 +126,12 @@ class ShortCallsTest {
             Frames served = new Frames(accepted);
             ServedCaller caller =
                     new ServedCaller(
-                            served, served::close, identity, (question, goesOn) -> question, 2);
+                            served,
+                            served::close,
+                            identity,
+                            (question, goesOn) -> question,
+                            2,
+                            Runnable::run);
             threads.execute(() -> assertThatThrownBy(caller::serve));
             Frames frames = new Frames(client);
             for (int call = 0; call < 10; call++) {

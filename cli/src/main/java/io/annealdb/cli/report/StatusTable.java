@@ -25,7 +25,7 @@ public final class StatusTable {
                                 : "leader " + meta.leader())
                         + ", peers "
                         + String.join(", ", meta.peers()));
-        terminal.print("shards   " + shards(status.shards(), terminal));
+        terminal.print("shards   " + shards(status, terminal));
         terminal.print("repairs  " + repairs(status.repairs()));
         terminal.print("equal    " + equality(status, terminal));
         terminal.print(
@@ -50,14 +50,17 @@ public final class StatusTable {
                 + expiring.first();
     }
 
-    private static String shards(StatusReport.Shards shards, Terminal terminal) {
+    private static String shards(StatusReport status, Terminal terminal) {
+        StatusReport.Shards shards = status.shards();
+        boolean allAnswer = status.nodes().stream().allMatch(node -> node.version() != null);
+        String unknown = allAnswer ? "not compared yet" : "with an owner that does not answer";
         List<String> parts = new ArrayList<>();
         add(parts, shards.certified(), "certified", Style.GOOD, terminal);
         add(parts, shards.changedSince(), "changed since", Style.PLAIN, terminal);
         add(parts, shards.uncertified(), "equal", Style.GOOD, terminal);
         add(parts, shards.diverged(), "diverged", Style.BAD, terminal);
         add(parts, shards.missing(), "missing or damaged", Style.BAD, terminal);
-        add(parts, shards.unknown(), "with an owner that does not answer", Style.WARN, terminal);
+        add(parts, shards.unknown(), unknown, Style.WARN, terminal);
         add(parts, shards.underReplicated(), "under-replicated", Style.WARN, terminal);
         String all = Units.count(shards.total());
         return parts.isEmpty() ? all : all + ": " + String.join(", ", parts);

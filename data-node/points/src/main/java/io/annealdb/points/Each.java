@@ -2,6 +2,7 @@ package io.annealdb.points;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,6 +40,20 @@ public final class Each {
 
     private static <T> List<T> immutable(List<T> list) {
         return list.size() == 1 ? List.of(list.get(0)) : List.copyOf(list);
+    }
+
+    /**
+     * Sorted by a number that is read once of each element: a sort fails if other threads change
+     * what it compares. Stable, and immutable.
+     */
+    public static <T> List<T> sorted(Collection<T> all, ToLongFunction<? super T> number) {
+        record Numbered<E>(E element, long number) {}
+        List<Numbered<T>> numbered = new ArrayList<>(all.size());
+        for (T element : all) {
+            numbered.add(new Numbered<>(element, number.applyAsLong(element)));
+        }
+        numbered.sort(Comparator.comparingLong(Numbered::number));
+        return map(numbered, Numbered::element);
     }
 
     /** The first element that passes a test. */

@@ -1,6 +1,7 @@
 package io.annealdb.data.node;
 
 import io.annealdb.image.repair.RootsCodec;
+import io.annealdb.points.Each;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.ShardHealthProto;
@@ -11,7 +12,6 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardSpec;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,11 +98,7 @@ final class RootsInTime {
         @Override
         public void run() {
             try {
-                List<Shard> smallestFirst =
-                        engine.shards().stream()
-                                .sorted(Comparator.comparingLong(Shard::bytes))
-                                .toList();
-                for (Shard shard : smallestFirst) {
+                for (Shard shard : Each.sorted(engine.shards(), Shard::bytes)) {
                     ShardId id = shard.spec().id();
                     done.put(id, RootsCodec.encode(id, root.apply(shard)));
                 }

@@ -8,6 +8,7 @@ import com.codahale.metrics.Timer;
 import com.sun.management.ThreadMXBean;
 import io.annealdb.data.monitor.SummedTimer;
 import io.annealdb.data.peer.QueryInfo;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
@@ -182,9 +183,8 @@ public final class QueryRegistry {
         List<Running> large =
                 Stream.concat(running.values().stream(), served.stream())
                         .filter(query -> !query.tooLarge && query.allocated() > LARGE_MIN)
-                        .sorted(Comparator.comparingLong(Running::allocated).reversed())
                         .toList();
-        large.stream()
+        Each.sorted(large, query -> -query.allocated()).stream()
                 .limit((large.size() + 3) / 4)
                 .forEach(
                         query -> {

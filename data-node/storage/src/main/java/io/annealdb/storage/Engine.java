@@ -43,7 +43,16 @@ public interface Engine extends Closeable {
      */
     Shard openAsMissing(ShardSpec spec) throws IOException;
 
-    /** The same of a shard that this node is to become an owner of: nothing was lost. */
+    /**
+     * The same of many, in one step on disk: each gets its folders when it is first used. What
+     * cannot be noted so is left to {@link #openAsMissing}.
+     */
+    void beginAsMissing(Collection<ShardSpec> some) throws IOException;
+
+    /**
+     * As {@link #openAsMissing}, of a shard that this node is to become an owner of: nothing was
+     * lost.
+     */
     Shard openToFill(ShardSpec spec) throws IOException;
 
     /** The shard if this folder has held it, whatever its health. */

@@ -300,15 +300,22 @@ public final class OwnedShards {
         }
     }
 
-    /** Makes what is new in one step on disk, however many shards a write has called for. */
+    /**
+     * Notes what is new in one step on disk, however many shards a write has called for; likewise
+     * what was lost with a disk.
+     */
     private void begin(ClusterImage image, List<ShardPlace> placed) {
         try {
-            engine.begin(
-                    placed.stream()
-                            .filter(place -> engine.spec(place.shard().id()).isEmpty())
-                            .filter(place -> !isLost(image, place))
-                            .map(OwnedShards::spec)
-                            .toList());
+            List<ShardSpec> fresh = new ArrayList<>();
+            List<ShardSpec> lost = new ArrayList<>();
+            for (ShardPlace place : placed) {
+                ShardId id = place.shard().id();
+                if (engine.spec(id).isEmpty() && !isFilledAt(self, image, id)) {
+                    (isLost(image, place) ? lost : fresh).add(spec(place));
+                }
+            }
+            engine.beginAsMissing(lost);
+            engine.begin(fresh);
         } catch (IOException | RuntimeException e) {
             LOG.warn("New shards are made one by one: {}", e.toString());
         }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.engine;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
@@ -45,6 +46,7 @@ final class HeldShards {
         OTHER_OWNERS
     }
 
+    private static final String LOST = "this data folder does not have it, but the node owns it";
     private static final Duration OPEN_AGAIN = Duration.ofSeconds(5);
 
     /** Threads that help to open shards at a start; each holds a log in memory. */
@@ -271,7 +273,7 @@ final class HeldShards {
         try {
             // An earlier attempt may have noted a loss in the list.
             HeldShard shard = held(list.entry(id).orElse(entry));
-            if (journal.mayHold(id) || entry.hasFolders() && !(mayRest && shard.restUnopened())) {
+            if (journal.mayHold(id) || entry.hasFolders() && !(mayRest && restsUnopened(shard))) {
                 shard.opened();
                 shard.rest();
             }
@@ -289,6 +291,16 @@ final class HeldShards {
             unopened.put(id, unopened(entry, why));
             throw new IOException(why, e);
         }
+    }
+
+    /** Also one that is known to be missing, and of which nothing is here. */
+    private boolean restsUnopened(HeldShard shard) throws IOException {
+        ShardSpec spec = shard.spec();
+        return shard.restUnopened()
+                || shard.health() == ShardHealth.MISSING
+                        && !root.exists(ShardFolders.dataFolder(spec))
+                        && !root.exists(ShardFolders.logFolder(spec))
+                        && beginsWithoutDeletes(spec);
     }
 
     private HeldShard held(ShardList.Entry entry) throws IOException {
@@ -330,30 +342,48 @@ final class HeldShards {
         List<ShardList.Entry> begun = new ArrayList<>();
         long place = journal.place();
         for (ShardSpec spec : some) {
-            if (spec(spec.id()).isEmpty()
-                    && !unopened.containsKey(spec.id())
-                    && !dropped.holds(spec.id())
-                    && mayBegin(spec)) {
+            if (options.journalBytesMax() > 0 && isNew(spec)) {
                 begun.add(new ShardList.Entry(spec, ShardHealth.WHOLE, "", place));
             }
         }
-        if (!begun.isEmpty()) {
-            list.putAll(begun);
-            for (ShardList.Entry entry : begun) {
+        hold(begun);
+    }
+
+    /** As {@link io.annealdb.storage.Engine#beginAsMissing}. */
+    void beginAsMissing(Collection<ShardSpec> some) throws IOException {
+        if (list.journalFrom() > 0) {
+            return; // without a manifest they would replay rows of a time when they were held
+        }
+        List<ShardList.Entry> lost = new ArrayList<>();
+        for (ShardSpec spec : some) {
+            if (isNew(spec)) {
+                lost.add(new ShardList.Entry(spec, ShardHealth.MISSING, LOST));
+            }
+        }
+        hold(lost);
+        ShardCondition.logLosses(Each.map(lost, ShardList.Entry::spec), LOST);
+    }
+
+    private void hold(List<ShardList.Entry> entries) throws IOException {
+        if (!entries.isEmpty()) {
+            list.putAll(entries);
+            for (ShardList.Entry entry : entries) {
                 shards.put(entry.spec().id(), held(entry));
             }
         }
     }
 
-    /** Whether a new shard needs no folders before its first flush. */
-    private boolean mayBegin(ShardSpec spec) throws IOException {
-        return options.journalBytesMax() > 0
+    /** Whether nothing of a shard is here, and it needs no folders as long as it is empty. */
+    private boolean isNew(ShardSpec spec) throws IOException {
+        return spec(spec.id()).isEmpty()
+                && !unopened.containsKey(spec.id())
+                && !dropped.holds(spec.id())
                 && !ShardFolders.leftovers(root, spec)
-                && databases
-                        .get(spec.database())
-                        .store()
-                        .keptDeletes(spec.grid().range())
-                        .isEmpty();
+                && beginsWithoutDeletes(spec);
+    }
+
+    private boolean beginsWithoutDeletes(ShardSpec spec) throws IOException {
+        return databases.get(spec.database()).store().keptDeletes(spec.grid().range()).isEmpty();
     }
 
     private HeldShard make(ShardSpec spec, Origin origin) throws IOException {
@@ -407,7 +437,7 @@ final class HeldShards {
                 || shard.health() != ShardHealth.WHOLE) {
             String why =
                     origin == Origin.LOST
-                            ? "this data folder does not have it, but the node owns it"
+                            ? LOST
                             : "its folder was found, but not in the list of shards held";
             ShardCondition.logLoss(shard.spec(), why);
             shard.markMissing(why);

@@ -73,7 +73,7 @@ final class IdleFlush {
                 boolean due =
                         idle || full && paused >= SHORT_PAUSE.toMillis() || shard.holdsUpJournal();
                 if (due && shard.hasUnflushedRows()) {
-                    shard.flush();
+                    shard.flushToRest();
                 }
                 if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();

@@ -330,6 +330,12 @@ public final class LocalEngine implements Engine {
         shards.begin(some);
     }
 
+    @Override
+    public synchronized void beginAsMissing(Collection<ShardSpec> some) throws IOException {
+        checkOpen();
+        shards.beginAsMissing(some);
+    }
+
     private void checkOpen() throws IOException {
         if (closed) {
             throw new IOException("the storage engine is closed");

@@ -370,6 +370,18 @@ public final class LocalShard implements Shard {
         upkeep.flush();
     }
 
+    /**
+     * A flush after which it may be closed at once. A root that was known is summed again while
+     * that is cheap: whoever asked for it would have the shard opened again.
+     */
+    public void flushToRest() throws IOException {
+        boolean known = roots.known().isPresent();
+        flush();
+        if (known) {
+            root();
+        }
+    }
+
     /** Merges some of the files, if there are many; until few are left. */
     public void compact() throws IOException {
         rewrites.compact();

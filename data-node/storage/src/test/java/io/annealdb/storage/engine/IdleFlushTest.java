@@ -7,9 +7,11 @@ import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
+import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.LocalShard;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.StepScheduler;
@@ -53,6 +55,23 @@ class IdleFlushTest {
             assertThat(little.hasUnflushedRows()).isTrue();
             lookAfter(PAUSE, much, little);
             assertThat(little.hasUnflushedRows()).isFalse();
+        }
+    }
+
+    @Test
+    void aRootThatWasKnownNeedsNoOpeningAfterTheFlush() throws Exception {
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        try (LocalEngine engine =
+                TestEngine.open(disk, EngineOptions.small(), new StepScheduler())) {
+            LocalShard shard = written(engine, 1, "x");
+            ShardRoot root = shard.root();
+            lookAfter(PAUSE, shard);
+            HeldShard held = (HeldShard) engine.shard(shard.spec().id()).orElseThrow();
+            assertThat(held.rest()).isTrue();
+            long reads = disk.reads();
+
+            assertThat(held.root()).isEqualTo(root);
+            assertThat(disk.reads()).isEqualTo(reads);
         }
     }
 

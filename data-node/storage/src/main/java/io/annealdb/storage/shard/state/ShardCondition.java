@@ -3,12 +3,14 @@ package io.annealdb.storage.shard.state;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import java.io.IOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A shard's health: said in the log, kept outside of the shard's folder. For any thread. */
 public final class ShardCondition {
     private static final Logger LOG = LoggerFactory.getLogger(ShardCondition.class);
+    private static final int NAMED_LOSSES_MAX = 20;
 
     private final ShardSpec spec;
     private final ShardServices services;
@@ -84,6 +86,17 @@ public final class ShardCondition {
                 spec.database(),
                 why,
                 spec.id());
+    }
+
+    /** The same of many; only the first are named. */
+    public static void logLosses(List<ShardSpec> specs, String why) {
+        specs.stream().limit(NAMED_LOSSES_MAX).forEach(spec -> logLoss(spec, why));
+        if (specs.size() > NAMED_LOSSES_MAX) {
+            LOG.error(
+                    "{} more shards are missing for the same reason. They wait for a repair: run"
+                            + " `anneal repair start`.",
+                    specs.size() - NAMED_LOSSES_MAX);
+        }
     }
 
     /** A loss that is on disk already. A shard that is missing stays so. */

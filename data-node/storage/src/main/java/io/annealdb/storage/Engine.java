@@ -71,6 +71,9 @@ public interface Engine extends Closeable {
     /** Every shard that this folder has held and that was not dropped, but for those unopened. */
     List<Shard> shards();
 
+    /** Of {@link #loadedShards} the one with that number, else the next. */
+    Optional<Shard> loadedFrom(ShardId id);
+
     /** Those of {@link #shards} that are not pending; never waits. */
     List<Shard> loadedShards();
 

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -65,7 +66,7 @@ final class HeldShards {
     private final DroppedFolders dropped;
     private final UnlistedFolders unlisted;
     private final Databases databases;
-    private final Map<ShardId, HeldShard> shards = new ConcurrentSkipListMap<>();
+    private final NavigableMap<ShardId, HeldShard> shards = new ConcurrentSkipListMap<>();
     private final Map<ShardId, Unopened> unopened = new ConcurrentSkipListMap<>();
     private final PendingShards pending = new PendingShards(this::loadListed);
     private final Runnable replayed;
@@ -146,7 +147,12 @@ final class HeldShards {
         return shards.values();
     }
 
-    /** The same, once none is pending. */
+    /** The first of them whose number is not less. */
+    Optional<Shard> loadedFrom(ShardId id) {
+        return Optional.ofNullable(shards.ceilingEntry(id)).map(Map.Entry::getValue);
+    }
+
+    /** All of them, once none is pending. */
     Collection<HeldShard> all() {
         pending.load(spec -> true);
         return shards.values();

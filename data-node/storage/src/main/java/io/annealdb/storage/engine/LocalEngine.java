@@ -358,6 +358,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public Optional<Shard> loadedFrom(ShardId id) {
+        return shards.loadedFrom(id);
+    }
+
+    @Override
     public List<Shard> loadedShards() {
         return List.copyOf(shards.loaded());
     }

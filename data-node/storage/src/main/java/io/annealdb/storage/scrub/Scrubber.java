@@ -15,7 +15,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,10 +185,7 @@ public final class Scrubber implements Closeable {
     /** The next file of this shard; behind its last one its logs, then the next shard. */
     private long nextFile() throws IOException {
         ShardId from = progress.shard();
-        Optional<Shard> shard =
-                engine.shards().stream()
-                        .filter(held -> held.spec().id().compareTo(from) >= 0)
-                        .min(Comparator.comparing(held -> held.spec().id()));
+        Optional<Shard> shard = engine.loadedFrom(from);
         if (shard.isEmpty()) {
             progress = progress.ended(clock.millis());
             lastFile = Optional.empty();

@@ -77,6 +77,9 @@ final class HeldSettling implements Settling {
                 held.atRest()
                         .filter(resting -> resting.settled().reach(hlc, CellSet.ALL.minus(cells)))
                         .isPresent();
+        if (held.isUnbegun() && !ShardRoot.EMPTY.matchesCertified(root)) {
+            return already;
+        }
         return already || held.use(shard -> shard.settling().adopt(hlc, root, cells));
     }
 

@@ -218,6 +218,11 @@ public final class HeldShard implements Shard {
         return open == null ? Optional.of(rest) : Optional.empty();
     }
 
+    /** Whether it has nothing, not even folders, since it was never opened. */
+    boolean isUnbegun() {
+        return open == null && rest == Rest.EMPTY;
+    }
+
     public boolean isOpen() {
         return open != null;
     }
@@ -577,12 +582,12 @@ public final class HeldShard implements Shard {
 
         @Override
         public String lastFile() {
-            return ask(shard -> shard.scrub().lastFile());
+            return isUnbegun() ? "" : ask(shard -> shard.scrub().lastFile());
         }
 
         @Override
         public Logs logs() throws IOException {
-            return use(shard -> shard.scrub().logs());
+            return isUnbegun() ? new Logs(0, 0) : use(shard -> shard.scrub().logs());
         }
 
         @Override

@@ -3,11 +3,14 @@ package io.annealdb.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.ShardId;
+import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.shard.ShardFolders;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
@@ -91,6 +94,21 @@ class LostDiskTest {
         assertThat(fixture.engine.specs()).doesNotContainAnyElementsOf(LOST.subList(0, 3));
         assertThat(fixture.engine.openOrCreate(LOST.get(0)).health())
                 .isEqualTo(ShardHealth.MISSING);
+    }
+
+    @Test
+    void neitherACertificateNorAScrubOpensOne() throws IOException {
+        Fixture fixture = withLost(1);
+        fixture.store(5);
+        ShardRoot certified = fixture.shard.root();
+        Shard lost = first(fixture);
+
+        assertThat(lost.settling().adopt(1, certified, CellSet.NONE)).isFalse();
+        assertThat(lost.scrub().lastFile()).isEmpty();
+        assertThat(lost.scrub().logs().damaged()).isZero();
+
+        assertThat(fixture.disk.exists(ShardFolders.dataFolder(lost.spec()))).isFalse();
+        assertThat(lost.settling().adopt(1, ShardRoot.EMPTY, CellSet.NONE)).isTrue();
     }
 
     @Test

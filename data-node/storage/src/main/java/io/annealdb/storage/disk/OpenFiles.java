@@ -3,9 +3,9 @@ package io.annealdb.storage.disk;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Keeps the number of files that a directory has open below a share of what the process may have:
@@ -27,7 +27,7 @@ final class OpenFiles {
     private final int most;
 
     /** Least recently opened first; one that was used since gets another round. */
-    private final Deque<PooledFile<?>> open = new ArrayDeque<>();
+    private final Set<PooledFile<?>> open = new LinkedHashSet<>();
 
     OpenFiles(int most) {
         this.most = most;
@@ -76,7 +76,8 @@ final class OpenFiles {
     private synchronized boolean closeAtLeast(int wanted) {
         int closed = 0;
         for (int look = 2 * open.size(); look > 0 && closed < wanted; look--) {
-            PooledFile<?> oldest = open.remove();
+            PooledFile<?> oldest = open.iterator().next();
+            open.remove(oldest);
             if (oldest.rest()) {
                 closed++;
             } else {

@@ -10,37 +10,53 @@ import java.util.concurrent.atomic.AtomicLong;
  * are. Any thread may use it.
  */
 public final class Allowance {
-    private static final long BYTES_MAX = 4 << 20;
+    public static final long BYTES_MAX = 4 << 20;
 
     /** Of blocks, decoded in shards that have many: some tens of ms. */
     private static final long COLUMNS_MAX = 4_096;
 
-    private final AtomicLong left = new AtomicLong(BYTES_MAX);
+    private final long bytesMax;
+    private final AtomicLong left;
     private final AtomicLong columnsLeft = new AtomicLong(COLUMNS_MAX);
 
     private final long minTime;
     private final long maxTime;
 
-    /** For shards of any time. */
+    /** The most there is, for shards of any time. */
     public Allowance() {
-        this(Long.MIN_VALUE, Long.MAX_VALUE);
+        this(BYTES_MAX);
     }
 
-    /** Only for shards that have some of these times, both ends included. */
-    public Allowance(long minTime, long maxTime) {
+    /** For shards of any time. */
+    Allowance(long bytesMax) {
+        this(Long.MIN_VALUE, Long.MAX_VALUE, bytesMax);
+    }
+
+    /**
+     * Only for shards that have some of these times, both ends included.
+     *
+     * @param bytesMax of heap; the last shard that is read may exceed it
+     */
+    public Allowance(long minTime, long maxTime, long bytesMax) {
+        this.bytesMax = Math.min(bytesMax, BYTES_MAX);
+        this.left = new AtomicLong(this.bytesMax);
         this.minTime = minTime;
         this.maxTime = maxTime;
     }
 
     /** For shards of the times that these span: the others are asked for their columns alone. */
-    public static Allowance spanning(List<ShardSource> read) {
+    static Allowance spanning(List<ShardSource> read, long bytesMax) {
         long min = Long.MAX_VALUE;
         long max = Long.MIN_VALUE;
         for (ShardSource shard : read) {
             min = Math.min(min, shard.times().start());
             max = Math.max(max, shard.times().end() - 1);
         }
-        return new Allowance(min, max);
+        return new Allowance(min, max, bytesMax);
+    }
+
+    public long bytesMax() {
+        return bytesMax;
     }
 
     public long minTime() {

@@ -78,12 +78,12 @@ final class AssumedColumns implements Assumption {
 
     /**
      * The check as a part of a read, which saves a message. Shards that are not read are asked for
-     * their columns alone, and {@code each} takes their answers too.
+     * their columns alone, and the read takes their answers too.
      *
      * @return empty if the shards are too many, or the answer has no place for the columns
      */
-    <A> Optional<Inquiry<A>> checkWithin(
-            List<ShardSource> read, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+    <A> Optional<Inquiry<A>> checkWithin(LittleRead<A> little) {
+        List<ShardSource> read = little.shards();
         Set<ShardSource> among = new HashSet<>(read);
         // Those that are read come first: a peer of an earlier release reads all, until its
         // allowance is used up.
@@ -95,12 +95,15 @@ final class AssumedColumns implements Assumption {
         }
         boolean alone = all.size() == read.size();
         Question.OfColumns<A> both =
-                form.with(
-                        question.measurement(),
-                        question.tags(),
-                        alone ? new Allowance() : Allowance.spanning(read));
+                little.form()
+                        .with(
+                                question.measurement(),
+                                question.tags(),
+                                alone
+                                        ? new Allowance(little.bytesMax())
+                                        : Allowance.spanning(read, little.bytesMax()));
         return both.tags() == question.tags() && all.size() <= ShortRead.SHARDS_MAX
-                ? Optional.of(comparing(all, both, each))
+                ? Optional.of(comparing(all, both, little.each()))
                 : Optional.empty();
     }
 

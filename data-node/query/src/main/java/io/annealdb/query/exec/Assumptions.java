@@ -177,7 +177,7 @@ public final class Assumptions {
         for (Assumption assumption : left) {
             Optional<Inquiry<A>> both =
                     assumption instanceof AssumedColumns columns && columns.isOfAny(read.shards())
-                            ? columns.checkWithin(read.shards(), read.form(), read.each())
+                            ? columns.checkWithin(read)
                             : Optional.empty();
             if (both.isPresent()) {
                 left.remove(assumption);

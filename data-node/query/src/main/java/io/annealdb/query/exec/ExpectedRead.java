@@ -3,7 +3,6 @@ package io.annealdb.query.exec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
@@ -13,20 +12,17 @@ import java.util.function.BiConsumer;
 final class ExpectedRead<A> implements AutoCloseable {
     private final List<ShardSource> shards;
     private final ShortRead<A> form;
-    private final AtomicLong bytesLeft;
+    private final ReadBudget budget;
     private final Map<ShardSource, A> answers = new LinkedHashMap<>(); // guarded by this
     private long bytes; // guarded by this, as the next two
     private boolean overflowed;
     private boolean closed;
     private boolean asked;
 
-    /**
-     * @param bytesLeft for the answers that wait, of this read and others
-     */
-    ExpectedRead(List<ShardSource> shards, ShortRead<A> form, AtomicLong bytesLeft) {
+    ExpectedRead(List<ShardSource> shards, ShortRead<A> form, ReadBudget budget) {
         this.shards = shards;
         this.form = form;
-        this.bytesLeft = bytesLeft;
+        this.budget = budget;
     }
 
     boolean is(List<ShardSource> wanted, ShortRead<?> wantedForm) {
@@ -37,23 +33,30 @@ final class ExpectedRead<A> implements AutoCloseable {
         return asked;
     }
 
-    /**
-     * @param waits whether its answers are not taken at once, and so need room
-     */
-    LittleRead<A> ask(boolean waits) {
+    /** For answers that are taken at once. */
+    LittleRead<A> ask() {
+        return ask(budget.allowance(), false);
+    }
+
+    /** As one of so many reads whose answers wait. */
+    LittleRead<A> askAhead(int reads) {
+        return ask(budget.allowanceAhead(reads), true);
+    }
+
+    private LittleRead<A> ask(long bytesMax, boolean waits) {
         asked = true;
-        return new LittleRead<>(shards, form, (shard, answer) -> add(shard, answer, waits));
+        return new LittleRead<>(
+                shards, form, bytesMax, (shard, answer) -> add(shard, answer, waits));
     }
 
     /** A shard whose answer has no room is read by itself, as one that has much to read. */
     private synchronized void add(ShardSource shard, A answer, boolean waits) {
         long more = waits ? form.heapBytes(answer) : 0;
-        if (closed || more > Math.max(0, bytesLeft.get())) {
+        if (closed || !budget.take(more)) {
             overflowed = true;
             form.discard(answer);
             return;
         }
-        bytesLeft.addAndGet(-more);
         bytes += more;
         answers.put(shard, answer);
     }
@@ -74,7 +77,7 @@ final class ExpectedRead<A> implements AutoCloseable {
         closed = true;
         answers.values().forEach(form::discard);
         answers.clear();
-        bytesLeft.addAndGet(bytes);
+        budget.giveBack(bytes);
         bytes = 0;
     }
 }

@@ -6,11 +6,16 @@ import java.util.function.BiConsumer;
 /**
  * A {@link ShortRead} of some shards.
  *
+ * @param bytesMax of its {@link Allowance}
  * @param each as an {@link Inquiry} has it; it may take answers of other shards too
  */
-record LittleRead<A>(List<ShardSource> shards, ShortRead<A> form, BiConsumer<ShardSource, A> each) {
+record LittleRead<A>(
+        List<ShardSource> shards,
+        ShortRead<A> form,
+        long bytesMax,
+        BiConsumer<ShardSource, A> each) {
     /** Without any columns. */
     Inquiry<A> alone() {
-        return new Inquiry<>(shards, form.with("", false, new Allowance()), each);
+        return new Inquiry<>(shards, form.with("", false, new Allowance(bytesMax)), each);
     }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,7 +33,7 @@ public final class OpenShards implements AutoCloseable {
     public OpenShards(ShardCatalog catalog, QueryContext context, long minTime, long maxTime) {
         this(
                 catalog,
-                new ReadsAhead(Assumptions.none(catalog), new AtomicLong()),
+                new ReadsAhead(Assumptions.none(catalog), new ReadBudget(context.room())),
                 context,
                 minTime,
                 maxTime);

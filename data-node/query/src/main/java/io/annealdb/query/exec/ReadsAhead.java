@@ -1,11 +1,10 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.query.QueryException;
-import io.annealdb.query.QueryMemory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
@@ -22,24 +21,16 @@ public final class ReadsAhead implements AutoCloseable {
     /** Of one round trip. A peer answers them one after the other. */
     public static final int AT_ONCE_MAX = 16;
 
-    /** Answers that wait take at most this part of what a query may read piece by piece. */
-    private static final int SHARE = 4;
-
     private final Assumptions assumptions;
-    private final AtomicLong bytesLeft;
+    private final ReadBudget budget;
     private final List<ExpectedRead<?>> expected = new ArrayList<>();
 
     /**
-     * @param bytesLeft a {@link #budget}; the statements of a query may share one
+     * @param budget statements that are begun together share one
      */
-    public ReadsAhead(Assumptions assumptions, AtomicLong bytesLeft) {
+    public ReadsAhead(Assumptions assumptions, ReadBudget budget) {
         this.assumptions = assumptions;
-        this.bytesLeft = bytesLeft;
-    }
-
-    /** Bytes of heap for answers that wait. */
-    public static AtomicLong budget(QueryMemory.Room room) {
-        return new AtomicLong(room.share() / SHARE);
+        this.budget = budget;
     }
 
     Assumptions assumptions() {
@@ -49,7 +40,7 @@ public final class ReadsAhead implements AutoCloseable {
     /** In the order in which they will be wanted. */
     <A> void expect(List<ShardSource> shards, ShortRead<A> form) {
         if (!shards.isEmpty()) {
-            expected.add(new ExpectedRead<>(shards, form, bytesLeft));
+            expected.add(new ExpectedRead<>(shards, form, budget));
         }
     }
 
@@ -74,7 +65,7 @@ public final class ReadsAhead implements AutoCloseable {
             }
         }
         if (!shards.isEmpty()) {
-            assumptions.read(List.of(new LittleRead<>(shards, form, each)));
+            assumptions.read(List.of(new LittleRead<>(shards, form, budget.allowance(), each)));
         }
     }
 
@@ -87,8 +78,8 @@ public final class ReadsAhead implements AutoCloseable {
     /** False if memory has no room for them together: each has its own way out of that. */
     private boolean askWithNext(ExpectedRead<?> wanted) {
         List<LittleRead<?>> reads = new ArrayList<>();
-        reads.add(wanted.ask(false));
-        reads.addAll(next(AT_ONCE_MAX - 1));
+        reads.add(wanted.ask());
+        reads.addAll(next(AT_ONCE_MAX - 1, 1));
         try {
             assumptions.read(reads);
             return true;
@@ -101,14 +92,13 @@ public final class ReadsAhead implements AutoCloseable {
         }
     }
 
-    private List<LittleRead<?>> next(int count) {
-        List<LittleRead<?>> reads = new ArrayList<>();
-        for (ExpectedRead<?> read : expected) {
-            if (!read.isAsked() && reads.size() < count) {
-                reads.add(read.ask(true));
-            }
-        }
-        return reads;
+    /**
+     * @param statements that ask about as many at the same time
+     */
+    private List<LittleRead<?>> next(int count, int statements) {
+        List<ExpectedRead<?>> next =
+                expected.stream().filter(read -> !read.isAsked()).limit(count).toList();
+        return Each.map(next, read -> read.askAhead(statements * next.size()));
     }
 
     private void dropUnasked() {
@@ -118,9 +108,11 @@ public final class ReadsAhead implements AutoCloseable {
     /**
      * The first reads and all checks, for a caller who asks them together with those of other
      * statements. {@link Assumptions#verify} is to follow.
+     *
+     * @param statements how many there are, at most {@link #AT_ONCE_MAX}
      */
-    public List<Inquiry<?>> firstInquiries(int readsMax) {
-        return assumptions.withChecks(next(readsMax));
+    public List<Inquiry<?>> firstInquiries(int statements) {
+        return assumptions.withChecks(next(AT_ONCE_MAX / statements, statements));
     }
 
     /** Nothing is expected any more. */

@@ -13,6 +13,7 @@ import io.annealdb.query.exec.Assumptions;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.ReadBudget;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns
@@ -53,18 +53,18 @@ public final class SelectStart {
     private SelectResult run;
 
     public SelectStart(ShardCatalog catalog, Assumptions assumptions, QueryContext context) {
-        this(catalog, assumptions, ReadsAhead.budget(context.room()), context);
+        this(catalog, assumptions, new ReadBudget(context.room()), context);
     }
 
     /**
-     * @param aheadBytes as {@link ReadsAhead#budget}
+     * @param readBudget statements that are begun together share one
      */
     public SelectStart(
             ShardCatalog catalog,
             Assumptions assumptions,
-            AtomicLong aheadBytes,
+            ReadBudget readBudget,
             QueryContext context) {
-        this.reads = new ReadsAhead(assumptions, aheadBytes);
+        this.reads = new ReadsAhead(assumptions, readBudget);
         this.catalog = catalog;
         this.assumptions = assumptions;
         this.context = context;
@@ -107,12 +107,13 @@ public final class SelectStart {
      * In place of {@link #begin}, for a statement whose first round trip is shared with others.
      * {@link #answered} or {@link #abandon} is to follow, also if it throws.
      *
+     * @param statements how many they are
      * @return what is to be asked
      * @throws QueryException that may be due to what is assumed
      */
-    public List<Inquiry<?>> beginWithOthers(SelectStatement statement, int readsMax) {
+    public List<Inquiry<?>> beginWithOthers(SelectStatement statement, int statements) {
         prepareRun(statement, true);
-        return reads.firstInquiries(readsMax);
+        return reads.firstInquiries(statements);
     }
 
     /**

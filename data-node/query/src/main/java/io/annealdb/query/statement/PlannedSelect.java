@@ -7,10 +7,10 @@ import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.exec.Assumptions;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.ReadBudget;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.select.SelectStart;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A SELECT whose first round trip is shared with other statements. For one thread.
@@ -26,24 +26,25 @@ public final class PlannedSelect {
     private final SelectStart start;
 
     /**
-     * @param aheadBytes as {@link io.annealdb.query.exec.ReadsAhead#budget}, for all of them
+     * @param readBudget of all of them
      */
     public PlannedSelect(
             SelectStatement statement,
             ShardCatalog shards,
-            AtomicLong aheadBytes,
+            ReadBudget readBudget,
             QueryContext context) {
         this.statement = statement;
         this.attempt = context.part();
-        this.start = new SelectStart(shards, Assumptions.of(shards), aheadBytes, attempt);
+        this.start = new SelectStart(shards, Assumptions.of(shards), readBudget, attempt);
     }
 
     /**
+     * @param statements how many share the round trip
      * @return what shards are to be asked
      * @throws QueryException or {@link OutdatedPlanException} if it is to be executed by itself
      */
-    public List<Inquiry<?>> plan(int readsMax) {
-        return start.beginWithOthers(statement, readsMax);
+    public List<Inquiry<?>> plan(int statements) {
+        return start.beginWithOthers(statement, statements);
     }
 
     /**

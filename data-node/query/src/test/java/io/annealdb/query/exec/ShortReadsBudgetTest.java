@@ -8,6 +8,7 @@ import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.Holding;
+import io.annealdb.query.QueryMemory;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -72,6 +73,22 @@ class ShortReadsBudgetTest {
     }
 
     @Test
+    void anAllowanceShrinksAsMoreQueriesRunAndMoreReadsGoAhead() {
+        QueryMemory memory = new QueryMemory(32 << 20, 16 << 20);
+        ReadBudget budget = new ReadBudget(memory.enter());
+        assertThat(budget.allowance()).isEqualTo(Allowance.BYTES_MAX);
+        assertThat(budget.allowanceAhead(4)).isEqualTo(256 << 10);
+        assertThat(budget.take(2 << 20)).isTrue();
+
+        IntStream.range(0, 7).forEach(other -> memory.enter());
+
+        assertThat(budget.allowance()).isEqualTo(1 << 20);
+        assertThat(budget.take(1)).isFalse();
+        budget.giveBack(2 << 20);
+        assertThat(budget.take(1 << 20)).isTrue();
+    }
+
+    @Test
     void aLimitMakesAScanShort() {
         ShardContent.Scan scan =
                 new ShardContent.Scan(ALL, List.of("v"), 0, 9, false, 1_000, List.of());
@@ -81,7 +98,7 @@ class ShortReadsBudgetTest {
 
     @Test
     void aShardOfOtherTimesThanTheAllowanceIsNotRead() {
-        assertThat(hasTotals(shard(1, 1), 1, 0, new Allowance(1_000, 3_000))).isTrue();
-        assertThat(hasTotals(shard(1, 1), 1, 0, new Allowance(2_000, 3_000))).isFalse();
+        assertThat(hasTotals(shard(1, 1), 1, 0, new Allowance(1_000, 3_000, 1))).isTrue();
+        assertThat(hasTotals(shard(1, 1), 1, 0, new Allowance(2_000, 3_000, 1))).isFalse();
     }
 }

@@ -8,6 +8,7 @@ import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.ReadBudget;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.statement.PlannedSelect;
 import java.util.ArrayDeque;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,19 +101,19 @@ final class JointSelects implements Statements.Joint {
 
     private Map<ShardReadings, List<Inquiry<?>>> plan(ClusterShards shards, QueryMemory.Room room) {
         Map<ShardReadings, List<Inquiry<?>>> inquiries = new LinkedHashMap<>();
-        AtomicLong aheadBytes = ReadsAhead.budget(room);
+        ReadBudget readBudget = new ReadBudget(room);
         for (SelectStatement select : left) {
             ShardReadings readings = request.readings();
             PlannedSelect plan =
                     new PlannedSelect(
                             select,
                             shards.readBy(readings),
-                            aheadBytes,
+                            readBudget,
                             request.contextOf(readings));
             planned.add(new Planned(plan, readings));
             try {
                 SystemSources.refuse(select.sources());
-                inquiries.put(readings, plan.plan(ReadsAhead.AT_ONCE_MAX / left.size()));
+                inquiries.put(readings, plan.plan(left.size()));
             } catch (QueryException | OutdatedPlanException again) {
                 planned.removeLast().abandon();
                 break;

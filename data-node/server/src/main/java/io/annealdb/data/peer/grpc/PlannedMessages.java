@@ -7,8 +7,8 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.PlannedRequest;
+import io.annealdb.proto.ReadAllowance;
 import io.annealdb.proto.ShardTotals;
-import io.annealdb.proto.TimeSpan;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Allowance;
@@ -66,15 +66,17 @@ final class PlannedMessages {
                 request.hasRead() ? allowance(request.getRead()) : new Allowance());
     }
 
-    static TimeSpan encode(Allowance allowance) {
-        return TimeSpan.newBuilder()
+    static ReadAllowance encode(Allowance allowance) {
+        return ReadAllowance.newBuilder()
                 .setMinTime(allowance.minTime())
                 .setMaxTime(allowance.maxTime())
+                .setBytesMax((int) allowance.bytesMax())
                 .build();
     }
 
-    static Allowance allowance(TimeSpan read) {
-        return new Allowance(read.getMinTime(), read.getMaxTime());
+    static Allowance allowance(ReadAllowance read) {
+        long bytes = read.getBytesMax() > 0 ? read.getBytesMax() : Allowance.BYTES_MAX;
+        return new Allowance(read.getMinTime(), read.getMaxTime(), bytes);
     }
 
     /** The answer of a shard, without its fields; its totals are given back. */

@@ -129,7 +129,7 @@ class QuestionMessagesTest {
                 "cpu",
                 tags,
                 new ShardContent.Scan(SOME, List.of("v"), 0, 9, true),
-                new Allowance(3, 4));
+                new Allowance(3, 4, 5));
     }
 
     @ParameterizedTest

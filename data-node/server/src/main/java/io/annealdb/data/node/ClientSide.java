@@ -177,7 +177,7 @@ final class ClientSide {
     private static void makeRoom(DataNodeParts parts, Counter renewed) {
         int scans = parts.ownCopies().releaseOutdatedScans();
         renewed.inc(scans);
-        if (scans == 0 && !parts.queries().endLargest()) {
+        if (scans == 0 && !parts.queries().endLargest(HeapWatch::isFullWithoutGarbage)) {
             parts.engine().heapIsNearlyFull(HeapWatch::liveShare);
         }
     }

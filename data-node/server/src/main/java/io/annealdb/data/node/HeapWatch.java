@@ -28,6 +28,9 @@ final class HeapWatch implements AutoCloseable {
 
     private static final double FULL_WITH_GARBAGE = 0.92;
 
+    /** In use while garbage fills the rest: the next whole collection might come too late. */
+    private static final double FULL_AND_GROWING = 0.65;
+
     private static final Duration RECENT = Duration.ofSeconds(5);
 
     /** Those of G1 that leave garbage among old objects; the second is listed from Java 20 on. */
@@ -101,16 +104,38 @@ final class HeapWatch implements AutoCloseable {
                 .sum();
     }
 
-    private static boolean isFull(MemoryNotificationInfo old) {
-        MemoryUsage now = old.getUsage();
-        return now.getUsed() > now.getMax() * FULL_WITH_GARBAGE
-                || ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
-                        .filter(collector -> !SMALL_COLLECTIONS.contains(collector.getName()))
-                        .map(GarbageCollectorMXBean::getLastGcInfo)
-                        .anyMatch(last -> last != null && leftLittle(last, old.getPoolName()));
+    /**
+     * Whether what fills the heap is in use. Queries that merge much leave garbage among old
+     * objects faster than small collections take it: a whole one, which is due then, tells.
+     */
+    static boolean isFullWithoutGarbage() {
+        List<MemoryPoolMXBean> pools = oldPools();
+        if (pools.stream().anyMatch(pool -> wasLeftFull(pool.getName()))) {
+            return true;
+        }
+        if (pools.stream().noneMatch(pool -> hasNextToNothingFree(pool.getUsage()))) {
+            return false; // it has been collected since the notification
+        }
+        double live = liveShare();
+        return live == 0 || live > FULL_AND_GROWING;
     }
 
-    /** Whether a collection has just left a pool nearly full. */
+    private static boolean isFull(MemoryNotificationInfo old) {
+        return hasNextToNothingFree(old.getUsage()) || wasLeftFull(old.getPoolName());
+    }
+
+    private static boolean hasNextToNothingFree(MemoryUsage old) {
+        return old.getUsed() > old.getMax() * FULL_WITH_GARBAGE;
+    }
+
+    /** Whether a whole collection has just left a pool nearly full. */
+    private static boolean wasLeftFull(String pool) {
+        return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
+                .filter(collector -> !SMALL_COLLECTIONS.contains(collector.getName()))
+                .map(GarbageCollectorMXBean::getLastGcInfo)
+                .anyMatch(last -> last != null && leftLittle(last, pool));
+    }
+
     private static boolean leftLittle(GcInfo last, String pool) {
         long age = ManagementFactory.getRuntimeMXBean().getUptime() - last.getEndTime();
         MemoryUsage left = last.getMemoryUsageAfterGc().get(pool);

@@ -177,13 +177,17 @@ public final class QueryRegistry {
      * Ends those queries, and reads for some, that have allocated most: the heap is nearly full.
      * One, if there are few; a quarter of many, since a collection of a full heap takes long.
      *
+     * @param needed asked only if there are such queries; none is ended if it says no
      * @return whether there was one that may be the reason
      */
-    public boolean endLargest() {
+    public boolean endLargest(BooleanSupplier needed) {
         List<Running> large =
                 Stream.concat(running.values().stream(), served.stream())
                         .filter(query -> !query.tooLarge && query.allocated() > LARGE_MIN)
                         .toList();
+        if (large.isEmpty() || !needed.getAsBoolean()) {
+            return !large.isEmpty();
+        }
         Each.sorted(large, query -> -query.allocated()).stream()
                 .limit((large.size() + 3) / 4)
                 .forEach(
@@ -196,7 +200,7 @@ public final class QueryRegistry {
                                     query.id,
                                     query);
                         });
-        return !large.isEmpty();
+        return true;
     }
 
     private final class Running implements RunningQuery, BooleanSupplier {

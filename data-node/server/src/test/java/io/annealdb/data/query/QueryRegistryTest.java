@@ -35,18 +35,20 @@ class QueryRegistryTest {
         RunningQuery small =
                 CompletableFuture.supplyAsync(() -> queries.begin(() -> "SELECT 1", "db")).join();
         RunningQuery large = queries.begin(() -> "SELECT 2", "db");
-        assertThat(queries.endLargest()).as("neither can be the reason").isFalse();
+        assertThat(queries.endLargest(() -> true)).as("neither can be the reason").isFalse();
         long sum = 0;
         for (int i = 0; i < 40; i++) {
             sum += new byte[1 << 20].length;
         }
         assertThat(sum).isEqualTo(40 << 20);
-        assertThat(queries.endLargest()).isTrue();
+        assertThat(queries.endLargest(() -> false)).as("its garbage is the reason").isTrue();
+        assertThat(large.cancelled().getAsBoolean()).isFalse();
+        assertThat(queries.endLargest(() -> true)).isTrue();
         assertThat(small.cancelled().getAsBoolean()).isFalse();
         assertThatThrownBy(() -> large.cancelled().getAsBoolean())
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("memory was nearly full");
-        assertThat(queries.endLargest()).as("it is on its way out").isFalse();
+        assertThat(queries.endLargest(() -> true)).as("it is on its way out").isFalse();
         small.close();
         large.close();
     }
@@ -61,11 +63,11 @@ class QueryRegistryTest {
             sum += new byte[1 << 20].length;
         }
         assertThat(sum).isEqualTo(40 << 20);
-        assertThat(queries.endLargest()).isTrue();
+        assertThat(queries.endLargest(() -> true)).isTrue();
         small.check();
         assertThatThrownBy(served::check).hasMessageContaining("memory was nearly full");
         served.close();
-        assertThat(queries.endLargest()).isFalse();
+        assertThat(queries.endLargest(() -> true)).isFalse();
         assertThat(queries.running()).hasSize(1);
     }
 
@@ -80,7 +82,7 @@ class QueryRegistryTest {
             sum += new byte[1 << 20].length;
         }
         assertThat(sum).isEqualTo(40 << 20);
-        assertThat(queries.endLargest()).isTrue();
+        assertThat(queries.endLargest(() -> true)).isTrue();
         assertThat(large.stream().filter(QueryRegistryTest::goesOn)).hasSize(6);
     }
 

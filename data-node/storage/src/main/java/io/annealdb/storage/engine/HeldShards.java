@@ -304,9 +304,13 @@ final class HeldShards {
         ShardSpec spec = shard.spec();
         return shard.restUnopened()
                 || shard.health() == ShardHealth.MISSING
-                        && !root.exists(ShardFolders.dataFolder(spec))
-                        && !root.exists(ShardFolders.logFolder(spec))
+                        && hasNoFolders(spec)
                         && beginsWithoutDeletes(spec);
+    }
+
+    private boolean hasNoFolders(ShardSpec spec) throws IOException {
+        return !root.exists(ShardFolders.dataFolder(spec))
+                && !root.exists(ShardFolders.logFolder(spec));
     }
 
     private HeldShard held(ShardList.Entry entry) throws IOException {
@@ -357,12 +361,12 @@ final class HeldShards {
 
     /** As {@link io.annealdb.storage.Engine#beginAsMissing}. */
     void beginAsMissing(Collection<ShardSpec> some) throws IOException {
-        if (list.journalFrom() > 0) {
+        if (list.journalFrom() > 0 || !root.list(Journal.FOLDER).isEmpty()) {
             return; // without a manifest they would replay rows of a time when they were held
         }
         List<ShardList.Entry> lost = new ArrayList<>();
         for (ShardSpec spec : some) {
-            if (isNew(spec)) {
+            if (isNew(spec) && hasNoFolders(spec)) {
                 lost.add(new ShardList.Entry(spec, ShardHealth.MISSING, LOST));
             }
         }

@@ -2,6 +2,7 @@ package io.annealdb.storage.inspect;
 
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.storage.DamagedException;
+import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.engine.ShardList;
@@ -29,12 +30,16 @@ final class ListedShards {
         this.root = root;
     }
 
-    /** Shards that the list of a data folder names and whose folder is gone. */
+    /**
+     * Shards that the list of a data folder names, and not as missing, and whose folder is gone.
+     */
     List<FileReport> lostShards() throws IOException {
         List<FileReport> lost = new ArrayList<>();
         for (ShardList.Entry entry : listed().shards()) {
             String path = ShardFolders.dataFolder(entry.spec()) + "/" + Manifest.NAME;
-            if (entry.hasFolders() && root.list(ShardFolders.dataFolder(entry.spec())).isEmpty()) {
+            if (entry.hasFolders()
+                    && entry.health() != ShardHealth.MISSING
+                    && root.list(ShardFolders.dataFolder(entry.spec())).isEmpty()) {
                 Findings findings = new Findings(path, FileKind.MANIFEST);
                 findings.damaged(ShardList.NAME + " names the shard, but its folder is gone");
                 lost.add(findings.report());

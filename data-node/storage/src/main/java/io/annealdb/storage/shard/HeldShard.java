@@ -219,8 +219,8 @@ public final class HeldShard implements Shard {
     }
 
     /** Whether it has nothing, not even folders, since it was never opened. */
-    boolean isUnbegun() {
-        return open == null && rest == Rest.EMPTY;
+    synchronized boolean isUnbegun() {
+        return !gone && open == null && rest == Rest.EMPTY;
     }
 
     public boolean isOpen() {

@@ -8,6 +8,7 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.FileIntake;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.FreshOutcome;
@@ -36,6 +37,7 @@ import io.annealdb.storage.shard.write.Rewrites;
 import io.annealdb.storage.shard.write.ShardWrites;
 import io.annealdb.storage.shard.write.Upkeep;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -377,8 +379,12 @@ public final class LocalShard implements Shard {
     public void flushToRest() throws IOException {
         boolean known = roots.known().isPresent();
         flush();
-        if (known) {
-            root();
+        try {
+            if (known) {
+                root();
+            }
+        } catch (UncheckedIOException | IllegalStateException | DamagedException e) {
+            // It was closed meanwhile, or whoever asks for the root meets the same.
         }
     }
 

@@ -256,6 +256,9 @@ public final class ShardOpening {
         shard.beginWith(cache);
         replayJournal(shard);
         settleHealth(shard);
+        if (missing) {
+            log.log().beginUnlessThere(); // or each opening would find the same loss
+        }
         return new LocalShard(shard);
     }
 

@@ -10,6 +10,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.shard.ShardFolders;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
@@ -109,6 +110,16 @@ class LostDiskTest {
 
         assertThat(fixture.disk.exists(ShardFolders.dataFolder(lost.spec()))).isFalse();
         assertThat(lost.settling().adopt(1, ShardRoot.EMPTY, CellSet.NONE)).isTrue();
+    }
+
+    @Test
+    void whatOneHasAdoptedIsKeptThroughItsRest() throws IOException {
+        HeldShard lost = (HeldShard) first(withLost(1));
+        assertThat(lost.settling().adopt(5, ShardRoot.EMPTY, CellSet.NONE)).isTrue();
+
+        assertThat(lost.rest()).isTrue();
+
+        assertThat(lost.opened().settling().settled().reach(5, CellSet.ALL)).isTrue();
     }
 
     @Test

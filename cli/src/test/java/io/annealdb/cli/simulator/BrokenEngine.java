@@ -49,7 +49,7 @@ final class BrokenEngine {
                     Object answer = call.proceed();
                     if (answer instanceof Shard shard) {
                         return in(broken, shard, fault);
-                    } else if (call.is("shard", ShardId.class)) {
+                    } else if (call.is("shard", ShardId.class) || call.is("loadedFrom")) {
                         return ((Optional<?>) answer).map(each -> in(broken, (Shard) each, fault));
                     } else if (call.is("shards")) {
                         return ((List<?>) answer)

@@ -361,8 +361,9 @@ final class HeldShards {
 
     /** As {@link io.annealdb.storage.Engine#beginAsMissing}. */
     void beginAsMissing(Collection<ShardSpec> some) throws IOException {
-        if (list.journalFrom() > 0 || !root.list(Journal.FOLDER).isEmpty()) {
-            return; // without a manifest they would replay rows of a time when they were held
+        // Without a manifest they would replay the journal's rows of a time when they were held.
+        if (some.isEmpty() || list.journalFrom() > 0 || !root.list(Journal.FOLDER).isEmpty()) {
+            return;
         }
         List<ShardList.Entry> lost = new ArrayList<>();
         for (ShardSpec spec : some) {

@@ -8,7 +8,6 @@ import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.FileIntake;
-import io.annealdb.storage.FileScrub;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.FreshOutcome;
 import io.annealdb.storage.LateOutcome;
@@ -545,7 +544,7 @@ public final class HeldShard implements Shard {
 
     @Override
     public ShardScrub scrub() {
-        return new HeldScrub();
+        return new HeldScrub(this);
     }
 
     @Override
@@ -574,32 +573,15 @@ public final class HeldShard implements Shard {
         return "shard " + spec.id() + " of " + spec.database();
     }
 
-    private final class HeldScrub implements ShardScrub {
-        @Override
-        public Optional<FileScrub> fileAfter(String name) {
-            return ask(shard -> shard.scrub().fileAfter(name));
-        }
-
-        @Override
-        public String lastFile() {
-            return isUnbegun() ? "" : ask(shard -> shard.scrub().lastFile());
-        }
-
-        @Override
-        public Logs logs() throws IOException {
-            return isUnbegun() ? new Logs(0, 0) : use(shard -> shard.scrub().logs());
-        }
-
-        @Override
-        public void checkPresence() throws IOException {
-            keepHealthIfRefused();
-            LocalShard shard = open;
-            if (shard != null) {
-                shard.scrub().checkPresence();
-            } else if (rest.files() > 0
-                    && !new RestingFiles(services, spec).arePresent(rest, health())) {
-                recoverAtRest();
-            }
+    /** As {@link ShardScrub#checkPresence}. */
+    void checkPresence() throws IOException {
+        keepHealthIfRefused();
+        LocalShard shard = open;
+        if (shard != null) {
+            shard.scrub().checkPresence();
+        } else if (rest.files() > 0
+                && !new RestingFiles(services, spec).arePresent(rest, health())) {
+            recoverAtRest();
         }
     }
 

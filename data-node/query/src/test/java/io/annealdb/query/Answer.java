@@ -49,6 +49,13 @@ final class Answer {
         }
     }
 
+    /** Runs a statement once, for what it asks and notes; its rows are dropped. */
+    static void read(FakeCluster cluster, String statement, QueryContext context) {
+        try (QueryResult result = begin(cluster, statement, context)) {
+            result.forEachRemaining(series -> series.rows().forEachRemaining(row -> {}));
+        }
+    }
+
     /** Series that can be had in blocks are the same there. */
     private static void assertBlocksAgree(
             FakeCluster cluster, String statement, QueryContext context, String oneByOne) {

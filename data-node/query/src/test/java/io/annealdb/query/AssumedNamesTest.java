@@ -2,12 +2,8 @@ package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.annealdb.query.ast.SelectStatement;
-import io.annealdb.query.grammar.InfluxQl;
-import io.annealdb.query.statement.SelectExecutor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,13 +67,16 @@ class AssumedNamesTest {
     @ParameterizedTest
     @MethodSource("ofOneRoundTrip")
     void aStatementThatWasAskedBeforeTakesOneRoundTrip(String statement) {
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(assuming, statement, Contexts.withShare(ROOM));
         if (statement.contains("SLIMIT")) {
-            read(statement, Contexts.withShare(ROOM)); // its groups are kept once its fields are
+            Answer.read(
+                    assuming,
+                    statement,
+                    Contexts.withShare(ROOM)); // its groups are kept once its fields are
         }
         int before = assuming.roundTrips();
 
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(assuming, statement, Contexts.withShare(ROOM));
 
         assertThat(assuming.roundTrips() - before).isEqualTo(1);
         assertThat(Answer.of(assuming, statement))
@@ -142,10 +141,10 @@ class AssumedNamesTest {
 
     @Test
     void namesAreAssumedWhateverShareOfMemoryAStatementHas() {
-        read("SELECT * FROM /.*/", Contexts.withShare(ROOM));
+        Answer.read(assuming, "SELECT * FROM /.*/", Contexts.withShare(ROOM));
         int before = assuming.roundTrips();
 
-        read("SELECT * FROM /.*/", Contexts.withShare(ROOM / 2));
+        Answer.read(assuming, "SELECT * FROM /.*/", Contexts.withShare(ROOM / 2));
 
         assertThat(assuming.roundTrips() - before).isEqualTo(1);
     }
@@ -156,24 +155,17 @@ class AssumedNamesTest {
             assuming.write("db", "many" + i + " v=1 0");
         }
         String statement = "SELECT count(v) FROM /many/";
-        read(statement, Contexts.withShare(1 << 28));
+        Answer.read(assuming, statement, Contexts.withShare(1 << 28));
         int before = assuming.roundTrips();
 
-        read(statement, Contexts.withShare(1 << 28));
+        Answer.read(assuming, statement, Contexts.withShare(1 << 28));
 
         assertThat(assuming.roundTrips() - before).isEqualTo(2);
     }
 
     private List<String> notes(String statement) {
         List<String> notes = new ArrayList<>();
-        read(statement, Contexts.notifying(notes::add));
+        Answer.read(assuming, statement, Contexts.notifying(notes::add));
         return notes;
-    }
-
-    private void read(String statement, QueryContext context) {
-        SelectStatement select = (SelectStatement) InfluxQl.parse(statement, Map.of()).get(0);
-        try (QueryResult result = new SelectExecutor(assuming).execute(select, context)) {
-            result.forEachRemaining(series -> series.rows().forEachRemaining(row -> {}));
-        }
     }
 }

@@ -2,10 +2,6 @@ package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.annealdb.query.ast.SelectStatement;
-import io.annealdb.query.grammar.InfluxQl;
-import io.annealdb.query.statement.SelectExecutor;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,10 +50,10 @@ class ReadsAheadTest {
     @ParameterizedTest
     @MethodSource("statements")
     void takeOneRoundTripAndReadNothingTwice(String statement) {
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
         int trips = remote.roundTrips();
         int rows = remote.rowsScanned();
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
 
         assertThat(remote.roundTrips() - trips).as(statement).isEqualTo(1);
         assertThat(remote.rowsScanned() - rows).isPositive().isEqualTo(rows);
@@ -78,7 +74,7 @@ class ReadsAheadTest {
 
     @Test
     void aFieldThatAMeasurementHasNotIsNotSearchedFor() {
-        read("SELECT last(f0_0), last(f1_0) FROM m0, m1", Contexts.withShare(ROOM));
+        Answer.read(remote, "SELECT last(f0_0), last(f1_0) FROM m0, m1", Contexts.withShare(ROOM));
 
         assertThat(remote.rowsScanned()).as("of two groups of the four").isEqualTo(2 * 2 * 3 * 2);
     }
@@ -86,10 +82,10 @@ class ReadsAheadTest {
     @Test
     void answersThatWaitAreBounded() {
         String statement = "SELECT sum(v) FROM (SELECT v FROM m0), (SELECT v FROM m1)";
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
         int rows = remote.rowsScanned();
 
-        read(statement, Contexts.withShare(1 << 8));
+        Answer.read(remote, statement, Contexts.withShare(1 << 8));
 
         assertThat(remote.rowsScanned() - rows)
                 .as("the second is read again")
@@ -100,10 +96,10 @@ class ReadsAheadTest {
     void manyReadsTakeARoundTripForEachSixteen() {
         String statement =
                 "SELECT sum(max) FROM " + each(40, "(SELECT max(v) FROM m0 WHERE v != %d)");
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
         int trips = remote.roundTrips();
 
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
 
         assertThat(remote.roundTrips() - trips).isEqualTo(3);
     }
@@ -111,7 +107,7 @@ class ReadsAheadTest {
     @Test
     void readsThatCostTooMuchTogetherAreMadeOneByOne() {
         String statement = "SELECT sum(max) FROM " + each(3, "(SELECT max(v) FROM m%d)");
-        read(statement, Contexts.withShare(ROOM));
+        Answer.read(remote, statement, Contexts.withShare(ROOM));
         remote.refuseNextAfter(SHARDS + 1);
 
         assertThat(Answer.of(remote, statement))
@@ -130,12 +126,5 @@ class ReadsAheadTest {
                 .startsWith("! max-select-buckets")
                 .isEqualTo(Answer.of(local, statement, limits));
         assertThat(remote.allClosed()).isTrue();
-    }
-
-    private void read(String statement, QueryContext context) {
-        SelectStatement select = (SelectStatement) InfluxQl.parse(statement, Map.of()).get(0);
-        try (QueryResult result = new SelectExecutor(remote).execute(select, context)) {
-            result.forEachRemaining(series -> series.rows().forEachRemaining(row -> {}));
-        }
     }
 }

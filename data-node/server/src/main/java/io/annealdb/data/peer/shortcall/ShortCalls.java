@@ -136,12 +136,10 @@ public final class ShortCalls implements Closeable {
     /** A call that one thread sends, and whose answer one thread takes. */
     public final class Sent implements AutoCloseable {
         private final Taken connection;
-        private final Frames frames;
         private final int index;
 
         private Sent(Taken connection, int index) {
             this.connection = connection;
-            this.frames = connection.frames;
             this.index = index;
             connection.open++;
         }
@@ -177,6 +175,7 @@ public final class ShortCalls implements Closeable {
         }
 
         private Frame next() throws IOException {
+            Frames frames = connection.frames;
             Duration silent = Duration.ZERO;
             while (true) {
                 if (frames.await()) {
@@ -201,6 +200,7 @@ public final class ShortCalls implements Closeable {
             if (--connection.open > 0) {
                 return;
             }
+            Frames frames = connection.frames;
             // One that answers twice is not understood.
             if (connection.answered == connection.sent && !frames.isAhead()) {
                 giveBack(frames);

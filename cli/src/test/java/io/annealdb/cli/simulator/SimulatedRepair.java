@@ -10,6 +10,7 @@ import io.annealdb.meta.repair.ImageOwners;
 import io.annealdb.meta.repair.JobCommands;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.DrainNode;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.MetaReply;
 import io.annealdb.proto.MoveShard;
@@ -43,6 +44,7 @@ import io.annealdb.repair.ring.Hop;
 import io.annealdb.storage.DamagedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -104,6 +106,17 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
         return job(command);
     }
 
+    /** Writes one job for all shards of a database into the log; empty if meta refuses. */
+    Optional<Long> start(String database, long seed) {
+        StartRepair.Builder start = StartRepair.newBuilder().setDatabase(database).setSeed(seed);
+        return job(MetaCommand.newBuilder().setNow(nowMillis()).setStartRepair(start).build());
+    }
+
+    /** Begins or stops a drain. Its job, 0 if it needs none; empty if meta refuses. */
+    Optional<Long> drain(DrainNode.Builder drain) {
+        return job(MetaCommand.newBuilder().setNow(nowMillis()).setDrainNode(drain).build());
+    }
+
     private Optional<Long> job(MetaCommand command) {
         try {
             MetaReply reply = meta.execute(command);
@@ -142,6 +155,8 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
                             this,
                             (id, shard, index, report) -> {},
                             world.events::pass,
+                            () -> Instant.ofEpochMilli(nowMillis()),
+                            world.events::execute,
                             CoordinatorTimes.DEFAULT)
                     .run(job);
             // One that has found owners equal is not kept.

@@ -150,6 +150,7 @@ public final class MetaNode implements Closeable {
                                 channels,
                                 seams.clock(),
                                 seams.scheduler(),
+                                threads,
                                 seams.metrics(),
                                 config.name()));
         streams.listen(repairs::heard);

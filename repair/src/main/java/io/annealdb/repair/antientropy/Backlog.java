@@ -20,10 +20,8 @@ final class Backlog {
         this.settings = settings;
         this.now = now;
         this.rings =
-                shards.stream()
-                        .filter(this::isWork)
-                        .map(this::ring)
-                        .reduce(Duration.ZERO, Duration::plus);
+                ConvergenceBound.latestOfAll(
+                        shards.stream().filter(this::isWork).map(this::ring).toList());
     }
 
     private boolean isWork(AntiEntropyPlan.Known known) {
@@ -31,13 +29,12 @@ final class Backlog {
         return known.facts().comparable() && (inHand || known.memory().differs(settings, now));
     }
 
-    private Duration ring(AntiEntropyPlan.Known known) {
+    private ConvergenceBound ring(AntiEntropyPlan.Known known) {
         return ConvergenceBound.ofRing(
-                        known.facts().living().size(),
-                        known.memory().bytes().orElse(0),
-                        settings.rate(),
-                        CoordinatorTimes.DEFAULT.hopTimeout())
-                .latest();
+                known.facts().living().size(),
+                known.memory().bytes().orElse(0),
+                settings.rate(),
+                CoordinatorTimes.DEFAULT.hopTimeout());
     }
 
     /**

@@ -1,12 +1,13 @@
 package io.annealdb.repair.coordinator;
 
 import io.annealdb.points.NodeId;
-import io.annealdb.repair.compare.Sleeper;
 import io.annealdb.repair.roots.Gathering;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,23 +20,24 @@ final class AwaitedOwners {
     private static final Logger log = LoggerFactory.getLogger(AwaitedOwners.class);
 
     private final CoordinatorTimes times;
-    private final Sleeper sleeper;
 
     /** For nodes that have not answered since. */
     private final Map<NodeId, Duration> waited = new HashMap<>();
 
-    AwaitedOwners(CoordinatorTimes times, Sleeper sleeper) {
+    /** Those for which the next pause is. */
+    private final Set<NodeId> pending = new HashSet<>();
+
+    AwaitedOwners(CoordinatorTimes times) {
         this.times = times;
-        this.sleeper = sleeper;
     }
 
     /**
-     * Sleeps a moment if one is away and may still come back.
+     * Whether one is away and may still come back: then the owners are to be asked again, after a
+     * pause.
      *
      * @param begun whether something was sent already, which is worth more patience
-     * @return whether the owners are to be asked again
      */
-    boolean mayComeBack(Gathering gathering, boolean begun) throws InterruptedException {
+    boolean mayComeBack(Gathering gathering, boolean begun) {
         gathering.live().forEach(waited::remove);
         Duration most = begun ? times.awayMax() : times.backOffMax();
         List<NodeId> awaited =
@@ -46,12 +48,17 @@ final class AwaitedOwners {
                 || awaited.stream().anyMatch(node -> waitedFor(node).compareTo(most) >= 0)) {
             return false;
         }
-        if (awaited.stream().anyMatch(node -> waitedFor(node).isZero())) {
+        if (pending.addAll(awaited)
+                && awaited.stream().anyMatch(node -> waitedFor(node).isZero())) {
             log.warn("owners of a shard change, and nodes {} do not answer: waits", awaited);
         }
-        sleeper.sleep(times.backOffFirst());
-        awaited.forEach(node -> waited.merge(node, times.backOffFirst(), Duration::plus));
         return true;
+    }
+
+    /** The job has made a pause, one for all its rings. */
+    void paused(Duration pause) {
+        pending.forEach(node -> waited.merge(node, pause, Duration::plus));
+        pending.clear();
     }
 
     private Duration waitedFor(NodeId node) {

@@ -12,9 +12,11 @@ import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.roots.Certification;
 import io.annealdb.repair.roots.Certifier;
 import io.annealdb.repair.roots.Gathering;
+import io.annealdb.repair.roots.RingEnd;
 import io.annealdb.repair.roots.RingEnds;
 import io.annealdb.repair.roots.Standing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +98,12 @@ final class EqualShards {
             }
         }
         journal.record(job.id(), ended, gatherBytes);
-        ends.allWhole(equal, job.started());
+        Map<ShardId, RingEnd> allWhole = new HashMap<>();
+        equal.forEach(
+                (shard, last) ->
+                        allWhole.put(
+                                shard, new RingEnd(last, last.roots().keySet(), job.started())));
+        ends.ended(allWhole);
         return ended;
     }
 
@@ -111,8 +118,9 @@ final class EqualShards {
                         Set.of(),
                         "the owners changed and are equal");
         return outcome.ended(
-                repair.withAbsent(List.of())
-                        .withEqual(live)
-                        .withHops(plan.endedAs(HopPhase.SKIPPED, "").reports()));
+                        repair.withAbsent(List.of())
+                                .withEqual(live)
+                                .withHops(plan.endedAs(HopPhase.SKIPPED, "").reports()))
+                .noted(repair.note());
     }
 }

@@ -11,9 +11,10 @@ import io.annealdb.repair.owner.HopFailedException;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
+import java.time.Instant;
 import java.util.OptionalInt;
 
-/** Has one hop run at its source, and keeps its counters when it fails. */
+/** Has one hop run at its source, and keeps its counters when it fails. Any thread. */
 final class HopRunner {
     /** What became of an attempt; the report's counters include earlier attempts. */
     sealed interface Attempt {
@@ -31,16 +32,35 @@ final class HopRunner {
     private final Owners owners;
     private final JobJournal journal;
     private final JobListener listener;
+    private final JobPace pace;
     private final CoordinatorTimes times;
 
-    HopRunner(Owners owners, JobJournal journal, JobListener listener, CoordinatorTimes times) {
+    HopRunner(
+            Owners owners,
+            JobJournal journal,
+            JobListener listener,
+            JobPace pace,
+            CoordinatorTimes times) {
         this.owners = owners;
         this.journal = journal;
         this.listener = listener;
+        this.pace = pace;
         this.times = times;
     }
 
-    Attempt run(RepairJob job, ShardId shard, int index, HopReport before, int sourceLoss) {
+    Attempt run(RepairJob job, ShardId shard, int index, HopReport before, int sourceLoss)
+            throws InterruptedException {
+        Instant begun = pace.awaitTurn();
+        if (journal.currentState(job.id()) != JobState.RUNNING) {
+            return new Attempt.Stopped(before);
+        }
+        Attempt attempt = attempt(job, shard, index, before, sourceLoss);
+        pace.sent(attempt.report().payloadBytes() - before.payloadBytes(), begun);
+        return attempt;
+    }
+
+    private Attempt attempt(
+            RepairJob job, ShardId shard, int index, HopReport before, int sourceLoss) {
         HopTask order =
                 new HopTask(
                         job.name(),

@@ -8,7 +8,6 @@ import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.Promise;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardRepair;
-import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.ring.ConvergenceBound;
@@ -24,9 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The latest time of equality that a job promises: one ring for each shard whose owners differ,
- * after another. Stated in the log once all roots are known, before the first hop; stated anew only
- * when owners come, die or lose something, and then it says why. For one thread.
+ * The latest time of equality that a job promises: one ring for each shard whose owners differ.
+ * Stated in the log once all roots are known, before the first hop; stated anew only when owners
+ * come, die or lose something, and then it says why. For one thread.
  */
 final class JobPromise {
     /**
@@ -35,6 +34,10 @@ final class JobPromise {
      * @param bytes of its largest copy
      */
     private record Ground(OwnerSet owners, Set<NodeId> away, Set<NodeId> broken, long bytes) {
+        int live() {
+            return owners.owners().size() - away.size();
+        }
+
         Ground with(Set<NodeId> gone, Set<NodeId> back) {
             Set<NodeId> now = less(away, back);
             owners.owners().stream().filter(gone::contains).forEach(now::add);
@@ -91,7 +94,7 @@ final class JobPromise {
     }
 
     /** Once the roots of a shard are gathered again. */
-    void heard(RepairJob job, ShardId shard, Gathering gathering)
+    void gathered(RepairJob job, ShardId shard, Gathering gathering)
             throws JournalUnavailableException {
         Ground now = ground(gathering.owners(), gathering);
         Ground before = grounds.put(shard, now);
@@ -120,25 +123,26 @@ final class JobPromise {
         Set<NodeId> broken = new TreeSet<>(gathering.with(ReplicaHealth.MISSING));
         broken.addAll(gathering.with(ReplicaHealth.DAMAGED));
         broken.removeAll(owners.coming()); // they have had nothing to lose
-        long bytes =
-                gathering.roots().values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
-        return new Ground(owners, new TreeSet<>(gathering.absent()), broken, bytes);
-    }
-
-    private Duration ring(RepairJob job, Ground ground) {
-        int live = ground.owners().owners().size() - ground.away().size();
-        return live < 2
-                ? WITHOUT_RING
-                : ConvergenceBound.ofRing(live, ground.bytes(), job.order().rate(), hopTimeout)
-                        .latest();
+        return new Ground(owners, new TreeSet<>(gathering.absent()), broken, gathering.bytesMax());
     }
 
     private void promise(RepairJob job, String restated) throws JournalUnavailableException {
-        Duration rings =
-                unfinished(job).stream()
-                        .map(ground -> ring(job, ground))
-                        .reduce(Duration.ZERO, Duration::plus);
-        journal.promise(jobId, rings, List.copyOf(away(job)), restated);
+        List<Ground> unfinished = unfinished(job);
+        List<ConvergenceBound> rings =
+                unfinished.stream()
+                        .filter(ground -> ground.live() > 1)
+                        .map(
+                                ground ->
+                                        ConvergenceBound.ofRing(
+                                                ground.live(),
+                                                ground.bytes(),
+                                                job.order().rate(),
+                                                hopTimeout))
+                        .toList();
+        Duration within =
+                ConvergenceBound.latestOfAll(rings)
+                        .plus(WITHOUT_RING.multipliedBy(unfinished.size() - rings.size()));
+        journal.promise(jobId, within, List.copyOf(away(job)), restated);
     }
 
     private Set<NodeId> away(RepairJob job) {

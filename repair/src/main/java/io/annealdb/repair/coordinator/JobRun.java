@@ -6,21 +6,25 @@ import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.repair.owner.OwnerSet;
+import io.annealdb.repair.ring.Batching;
 import io.annealdb.repair.roots.GatherOrder;
 import io.annealdb.repair.roots.Gathering;
 import io.annealdb.repair.roots.PlannedRoots;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * One leader's work on one job: first a look at all its shards, which ends those whose owners are
- * equal and tells how long the others take; then a ring for each of these. Steps are small: a
- * gathering of roots, or a hop. For one thread; a node that becomes leader again begins a new run.
+ * equal and tells how long the others take; then a ring for each of these, those of small shards in
+ * batches. Steps are small: a gathering of roots, or a hop of each ring. For one thread; a node
+ * that becomes leader again begins a new run.
  */
 public final class JobRun {
     /** Shards that a job's failure names: it has to fit into an entry of meta's log. */
@@ -37,10 +41,14 @@ public final class JobRun {
     /** All of the job's shards before this index have finished. */
     private int current;
 
-    private ShardRing ring; // null between shards
+    /** Shards that the look has found small enough for a batch. */
+    private final Set<ShardId> small = new HashSet<>();
+
+    private RingBatch batch;
 
     JobRun(RingTools tools) {
         this.tools = tools;
+        this.batch = new RingBatch(tools, List.of());
     }
 
     /**
@@ -62,9 +70,7 @@ public final class JobRun {
                 return work(job);
             }
             case CANCELLED -> {
-                if (ring != null && !ring.ended()) {
-                    ring.cancel();
-                }
+                batch.cancel();
                 return stop();
             }
             default -> {
@@ -81,28 +87,40 @@ public final class JobRun {
     }
 
     private boolean work(RepairJob job) throws JournalUnavailableException, InterruptedException {
-        if (ring == null || ring.ended()) {
+        if (batch.ended()) {
             if (endThoseEqual(job)) {
                 return true;
             }
-            Optional<ShardRepair> next = nextUnfinished(job.shards());
+            List<ShardRepair> next = nextBatch(job.shards());
             if (next.isEmpty()) {
                 finish(job);
                 return stop();
             }
             tools.promise().state(job);
-            ring = new ShardRing(tools, next.get());
+            batch = new RingBatch(tools, next);
         }
-        ring.step(job);
+        batch.step(job);
         return true;
     }
 
-    /** Goes on where it was: a job may have tens of thousands. */
-    private Optional<ShardRepair> nextUnfinished(List<ShardRepair> shards) {
+    /**
+     * The first unfinished shard and, if it is small, the next ones that are. Goes on where it was:
+     * a job may have tens of thousands.
+     */
+    private List<ShardRepair> nextBatch(List<ShardRepair> shards) {
         while (current < shards.size() && shards.get(current).finished()) {
             current++;
         }
-        return current < shards.size() ? Optional.of(shards.get(current)) : Optional.empty();
+        if (current == shards.size()) {
+            return List.of();
+        }
+        if (!small.contains(shards.get(current).shard())) {
+            return List.of(shards.get(current));
+        }
+        return shards.subList(current, shards.size()).stream()
+                .filter(repair -> !repair.finished() && small.contains(repair.shard()))
+                .limit(Batching.SHARDS_MAX)
+                .toList();
     }
 
     /**
@@ -149,6 +167,9 @@ public final class JobRun {
                     answers.put(repair, answer);
                 }
                 tools.promise().looked(repair.shard(), all, answer);
+                if (Batching.isSmall(answer.bytesMax(), job.order().rate())) {
+                    small.add(repair.shard());
+                }
             }
         }
         tools.equalShards().end(job, answers, tools.gatherer().bytes());

@@ -56,13 +56,13 @@ final class OwnerResets {
                                 () ->
                                         tools.journal().currentState(tools.jobId())
                                                 != JobState.RUNNING);
-        log.info(
-                "{}: shard {} at node {} was behind and is reset: {} points dropped",
-                job.name(),
-                shard,
-                owner,
-                report.pointsDropped());
-        if (report.pointsDropped() > 0) {
+        if (report.pointsDropped() > 0) { // else it may just be a lost copy, one of thousands
+            log.info(
+                    "{}: shard {} at node {} was behind and is reset: {} points dropped",
+                    job.name(),
+                    shard,
+                    owner,
+                    report.pointsDropped());
             done.add(
                     "%s was behind and dropped %d points that were deleted meanwhile"
                             .formatted(notes.name(owner), report.pointsDropped()));

@@ -3,24 +3,23 @@ package io.annealdb.repair.coordinator;
 import io.annealdb.points.NodeId;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.ShardRepair;
 import io.annealdb.repair.roots.Gathering;
 import io.annealdb.repair.roots.PlannedRoots;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The record of one shard's repair as it grows. What is noted is in the journal with the next
- * write. For one thread.
+ * The record of one shard's repair as it grows. What is written goes into the journal at the end of
+ * the step, with all that was noted before. For one thread.
  */
 final class RingRecord {
-    private final RingTools tools;
     private ShardRepair repair;
     private RingPlan plan;
     private boolean planChecked;
+    private Optional<ShardRepair> uncommitted = Optional.empty();
 
-    RingRecord(RingTools tools, ShardRepair repair) {
-        this.tools = tools;
+    RingRecord(ShardRepair repair) {
         this.repair = repair;
         this.plan = new RingPlan(repair.hops(), 0);
     }
@@ -63,18 +62,25 @@ final class RingRecord {
         repair = repair.withEqual(alike);
     }
 
-    void write(RingPlan now) throws JournalUnavailableException {
+    void write(RingPlan now) {
         plan = now;
         repair = repair.withHops(plan.reports());
         write();
     }
 
-    void write() throws JournalUnavailableException {
-        tools.journal().record(tools.jobId(), List.of(repair), tools.gatherer().bytes());
+    void write() {
+        uncommitted = Optional.of(repair);
+    }
+
+    /** What was written since the last call, for the journal. */
+    Optional<ShardRepair> takeWritten() {
+        Optional<ShardRepair> written = uncommitted;
+        uncommitted = Optional.empty();
+        return written;
     }
 
     /** Hops that are not gone never will be. */
-    void end(ShardRepair last, String note) throws JournalUnavailableException {
+    void end(ShardRepair last, String note) {
         RingPlan hops = new RingPlan(repair.hops(), 0);
         repair = last.withHops(hops.endedAs(HopPhase.ABANDONED, last.note()).reports()).noted(note);
         write();

@@ -3,156 +3,206 @@ package io.annealdb.repair.coordinator;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.ReplicaHealth;
+import io.annealdb.repair.coordinator.OwnerWork.Outcome;
 import io.annealdb.repair.job.HopPhase;
-import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardCertificate;
 import io.annealdb.repair.job.ShardRepair;
-import io.annealdb.repair.owner.HopFailedException;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerSet;
-import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.roots.Certification;
 import io.annealdb.repair.roots.Gathering;
+import io.annealdb.repair.roots.RingEnd;
 import io.annealdb.repair.roots.Standing;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The repair of one shard within a job, a step at a time.
+ * The decisions in the repair of one shard. Its {@link RingBatch} makes the calls that its stage
+ * asks for, and hands it the answers.
  *
  * <pre>
- *   GATHERING ─▶ equal, or nothing to be done ──────────────────────────▶ ENDED
- *    │ │ ▲ ▲ ▲
- *    │ │ │ │ └── a hop failed, or the owners changed
- *    │ ▼ │ │
- *    │ RESETTING: owners that are behind
- *    ▼     │
- *   HOPPING ─▶ CLOSING: roots of all owners ─▶ equal, or rings enough ──▶ ENDED
- *       ▲         │ still different
- *       └─────────┘ one more ring
+ *      ┌──▶ GATHERING ──▶ EQUAL ─────────────────────────────────────────────────▶ ENDED
+ *      │     │     │                                                                 ▲
+ *      ├─ READING  ▼                                                                 │
+ *      │        PLANNING ──▶ HOPPING ──▶ CLOSING ──▶ CONCLUDING ──▶ (NOTIFIED) ──────┘
+ *      │           │          │  ▲          │
+ *      ├─ RESETTING┘          │  └──────────┘ still different: one more ring
+ *      └──────────────────────┘ a hop has failed; from any stage: the owners have changed
  * </pre>
  *
  * Where an owner is to go, equal owners are not the end yet: from then on it counts for nothing,
  * and all begins again, so that those that stay have what reached it alone.
  *
  * <p>Each gathering is at the R of its moment, behind a fence. A new leader begins again with
- * GATHERING, and finds in the record which hops are gone. For one thread.
+ * GATHERING, and finds in the record which hops are gone. One thread at a time.
  */
 final class ShardRing {
-    private enum Stage {
+    /** What a ring needs next; the most urgent first, so that a gathering is used while fresh. */
+    enum Stage {
+        /** Its last record. */
+        ENDED,
+        /** Owners that are to go have not stepped back by its record: it ends as it stands. */
+        NOTIFIED,
+        /** Nothing but a certificate. */
+        EQUAL,
+        /** A certificate if all are equal, and a message to each owner. */
+        CONCLUDING,
+        /** What owners have settled. */
+        PLANNING,
         GATHERING,
+        /** A copy that stays is read before an owner goes. */
+        READING,
+        /** Owners that are behind. */
         RESETTING,
         HOPPING,
-        CLOSING,
-        ENDED
+        /** The roots after the ring. */
+        CLOSING
     }
 
     private static final Logger log = LoggerFactory.getLogger(ShardRing.class);
 
     private final RingTools tools;
-    private final CoordinatorTimes times;
     private final ShardId shard;
     private final RingNotes notes;
     private final OwnerResets resets;
     private final DepartureCheck departure;
-    private final KnownCopies copies;
+    private final KnownCopies copies = new KnownCopies();
     private final RingRecord record;
+    private final Retries retries;
+    private final OwnerWork work;
     private Stage stage = Stage.GATHERING;
-    private Standing standing; // by the last gathering
-    private int failedAttempts;
+    private OwnerSet owners; // at the beginning of this step
+    private Standing standing; // since PLANNING
+    private ShardRepair concluded; // since CONCLUDING
     private int rings;
+    private boolean steppingBack; // by the record of the last step
     private boolean steppedBack; // and no ring has been planned since
 
     ShardRing(RingTools tools, ShardRepair repair) {
         this.tools = tools;
-        this.times = tools.times();
         this.shard = repair.shard();
         this.notes = new RingNotes(tools.shards(), shard);
         this.resets = new OwnerResets(tools, shard, notes);
         this.departure = new DepartureCheck(tools, shard);
-        this.copies = new KnownCopies(tools, shard);
-        this.record = new RingRecord(tools, repair);
+        this.record = new RingRecord(repair);
+        this.retries = new Retries(tools.times());
+        this.work = new OwnerWork(tools, shard, notes, record, retries);
         // The hops on record may all be of the ring before the owner stepped back.
         this.steppedBack = !repair.equal().isEmpty();
     }
 
-    boolean ended() {
-        return stage == Stage.ENDED;
+    ShardId shard() {
+        return shard;
     }
 
-    void step(RepairJob job) throws JournalUnavailableException, InterruptedException {
+    Stage stage() {
+        return stage;
+    }
+
+    OwnerSet owners() {
+        return owners;
+    }
+
+    /** What the owners said last. */
+    Gathering last() {
+        return copies.last();
+    }
+
+    /** The record as it stands, with what the operator should know so far. */
+    ShardRepair repair() {
+        return record.repair().noted(resets.note());
+    }
+
+    Optional<ShardRepair> takeWritten() {
+        return record.takeWritten();
+    }
+
+    Duration takePause() {
+        return retries.takePause();
+    }
+
+    void gathered(Gathering answers) {
+        copies.gathered(answers);
+    }
+
+    /** Before each step: the shard may have been dropped, or have other owners. */
+    void followOwners() {
         Optional<OwnerSet> current = tools.shards().ownersOf(shard);
         if (current.isEmpty()) {
-            tools.ends().lift(shard);
             end(record.repair().certified(0, ShardRepair.DROPPED));
-        } else if (stage == Stage.GATHERING) {
-            begin(job, current.get());
-        } else if (!current.get().equals(copies.last().owners())) {
-            failedAttempts = 0;
-            stage = Stage.GATHERING;
-        } else if (stage == Stage.RESETTING) {
-            reset(job);
-        } else if (stage == Stage.HOPPING) {
-            hop(job);
-        } else if (stage == Stage.CLOSING) {
-            close(job, current.get());
+            return;
         }
+        owners = current.get();
+        if (stage != Stage.GATHERING && !owners.equals(last().owners())) {
+            if (steppingBack) {
+                rings = 0;
+                steppedBack = true;
+                tools.promise().steppedBack(shard);
+            }
+            retries.forgetFailures();
+            stage = Stage.GATHERING;
+        }
+        steppingBack = false;
     }
 
-    /** The job was cancelled: what has not been gone never will be. */
-    void cancel() throws JournalUnavailableException {
-        giveUp("cancelled");
-    }
-
-    private void begin(RepairJob job, OwnerSet current)
-            throws JournalUnavailableException, InterruptedException {
-        copies.gather(job, current);
-        if (!record.isAsPlanned(copies.last())) {
+    /** After the roots of GATHERING. */
+    void begin() {
+        List<NodeId> needed = last().absentForMove();
+        if (!record.isAsPlanned(last())) {
             giveUp(
                     "the digests have changed since the plan was made, and nothing was sent; run"
                             + " --dry-run again");
-            return;
-        }
-        if (waitsForOwners()) {
-            return;
-        }
-        List<NodeId> needed = copies.last().absentForMove();
-        if (!needed.isEmpty()) {
-            record.noteAbsent(copies.last().absent());
+        } else if (waitsForOwners()) {
+            stage = Stage.GATHERING;
+        } else if (!needed.isEmpty()) {
+            record.noteAbsent(last().absent());
             giveUp(notes.names(needed) + " did not answer: nothing is moved");
-            return;
+        } else if (departure.next(last()).isPresent()) {
+            stage = Stage.READING;
+        } else if (last().heirs().isEmpty() && needNothing()) {
+            record.noteEqual(last().live());
+            stepBack();
+            stage = Stage.EQUAL;
+        } else {
+            stage = Stage.PLANNING;
         }
-        Optional<OwnerRoot> unread = departure.next(copies.last());
-        if (unread.isPresent()) {
-            read(unread.get());
-            return;
+    }
+
+    private boolean waitsForOwners() {
+        boolean waits = tools.awaited().mayComeBack(last(), record.begun());
+        if (waits) {
+            retries.awaitOwner();
         }
-        if (copies.last().heirs().isEmpty() && needNothing()) {
-            record.noteEqual(copies.last().live());
-            if (!stepBack()) {
-                endEqual(job);
-            }
-            return;
-        }
-        copies.gatherSettled(job);
-        Gathering gathering = copies.last();
-        tools.promise().heard(job, shard, gathering);
+        return waits;
+    }
+
+    /**
+     * After EQUAL.
+     *
+     * @param recorded false if the owners have changed before the certificate
+     */
+    void endedEqual(boolean recorded) {
+        stage = recorded ? Stage.ENDED : Stage.GATHERING;
+    }
+
+    /** After the roots of PLANNING. */
+    void plan(RepairJob job) throws JournalUnavailableException {
+        Gathering gathering = last();
+        tools.promise().gathered(job, shard, gathering);
         Optional<ShardCertificate> certificate = tools.shards().certificateOf(shard);
         standing = Standing.of(gathering, certificate);
         record.noteAbsent(gathering.absent());
         List<NodeId> live = gathering.live();
         if (live.isEmpty()) {
             giveUp(notes.nobodyAnswers(gathering));
-        } else if (!standing.certificateReached() && copies.mayJustNotHaveHeard()) {
-            return;
+        } else if (!standing.certificateReached() && retries.awaitAdoption()) {
+            stage = Stage.GATHERING;
         } else if (!standing.certificateReached() && !job.order().acceptLoss()) {
             giveUp(notes.beforeCertificate(certificate.orElseThrow(), gathering));
         } else {
@@ -163,30 +213,14 @@ final class ShardRing {
                 tools.journal().acceptLoss(shard);
                 copies.fill(Set.copyOf(live));
             }
-            plan(job, live);
+            planOver(live);
         }
     }
 
-    private boolean waitsForOwners() throws InterruptedException {
-        return tools.awaited().mayComeBack(copies.last(), record.begun());
-    }
-
-    private void endEqual(RepairJob job) throws JournalUnavailableException {
-        List<ShardRepair> ended =
-                tools.equalShards()
-                        .end(job, Map.of(record.repair(), copies.last()), tools.gatherer().bytes());
-        if (!ended.isEmpty()) {
-            stage = Stage.ENDED;
-            log.info("shard {}: all owners are equal", shard);
-        }
-    }
-
-    private void plan(RepairJob job, List<NodeId> live)
-            throws JournalUnavailableException, InterruptedException {
-        Gathering gathering = copies.last();
+    private void planOver(List<NodeId> live) {
         Set<NodeId> truth = copies.truth();
-        if (truth.isEmpty() && gathering.with(ReplicaHealth.DAMAGED).isEmpty()) {
-            giveUp(notes.nobodyWhole("every copy is gone", gathering));
+        if (truth.isEmpty() && last().with(ReplicaHealth.DAMAGED).isEmpty()) {
+            giveUp(notes.nobodyWhole("every copy is gone", last()));
             return;
         }
         Set<NodeId> losers = copies.takeLosers();
@@ -196,24 +230,38 @@ final class ShardRing {
                         record.start(live),
                         record.repair().hops(),
                         steppedBack ? Set.copyOf(live) : losers,
-                        notes.whyRestarted(gathering));
+                        notes.whyRestarted(last()));
         steppedBack = false;
         rings = Math.max(rings, plan.closedRings());
-        if (!truth.isEmpty() && nothingIsLacking()) {
+        if (!truth.isEmpty() && nothingIsMissing()) {
             record.write(plan.endedAs(HopPhase.SKIPPED, ""));
-            conclude(job);
+            stage = Stage.CONCLUDING;
             return;
         }
         record.write(plan);
-        if (!standing.behind().isEmpty()) {
-            stage = Stage.RESETTING;
-        } else {
+        if (standing.behind().isEmpty()) {
             stage = plan.next().isPresent() ? Stage.HOPPING : Stage.CLOSING;
+        } else {
+            prepareReset();
         }
     }
 
-    private boolean nothingIsLacking() {
-        return copies.last().equal() && standing.behind().isEmpty() || needNothing();
+    private void prepareReset() {
+        if (last().with(ReplicaHealth.WHOLE).containsAll(standing.behind())
+                && !retries.hasAwaitedAdoption()
+                && retries.awaitAdoption()) {
+            stage = Stage.GATHERING;
+        } else if (resets.tooMany(last())) {
+            giveUp(
+                    notes.name(standing.behind().get(0))
+                            + " stays behind however often it is reset");
+        } else {
+            stage = Stage.RESETTING;
+        }
+    }
+
+    private boolean nothingIsMissing() {
+        return last().equal() && standing.behind().isEmpty() || needNothing();
     }
 
     /**
@@ -221,125 +269,65 @@ final class ShardRing {
      * has gone: those that stay must have settled as far as that one, or nobody has any more.
      */
     private boolean needNothing() {
-        Gathering all = copies.last();
-        return (all.owners().leaving().isEmpty() || all.settledAlike())
-                && tools.equalShards().isEqual(shard, all);
+        return (last().owners().leaving().isEmpty() || last().settledAlike())
+                && tools.equalShards().isEqual(shard, last());
     }
 
-    private void reset(RepairJob job) throws JournalUnavailableException, InterruptedException {
-        stage = Stage.GATHERING; // to see how they stand then
-        if (copies.last().with(ReplicaHealth.WHOLE).containsAll(standing.behind())
-                && !copies.lookedAgain()
-                && copies.mayJustNotHaveHeard()) {
-            return;
+    /**
+     * Has an owner do what READING, RESETTING or HOPPING asks for; beside other rings, in any
+     * thread.
+     *
+     * @return false if the job does not run any more, or an owner may be away
+     */
+    boolean work(RepairJob job) throws InterruptedException {
+        Outcome outcome =
+                switch (stage) {
+                    case READING -> read(departure.next(last()).orElseThrow());
+                    case RESETTING ->
+                            work.run(
+                                    () -> resets.resetOne(job, standing),
+                                    notes.name(standing.behind().get(0))
+                                            + " is behind, and its reset failed");
+                    default -> work.hop(job, copies);
+                };
+        if (stage != Stage.HOPPING || !(outcome instanceof Outcome.Done)) {
+            return gatherAfter(outcome);
         }
-        if (resets.tooMany(copies.last())) {
-            giveUp(
-                    notes.name(standing.behind().get(0))
-                            + " stays behind however often it is reset");
-            return;
-        }
-        try {
-            resets.resetOne(job, standing);
-            failedAttempts = 0;
-        } catch (OwnerUnavailableException | HopFailedException e) {
-            stopped(notes.name(standing.behind().get(0)) + " is behind, and its reset failed", e);
-        }
-    }
-
-    private void read(OwnerRoot copy) throws JournalUnavailableException, InterruptedException {
-        try {
-            departure.read(copy);
-            failedAttempts = 0;
-        } catch (OwnerUnavailableException | HopFailedException e) {
-            stopped(
-                    notes.name(copy.owner())
-                            + " keeps its copy when another owner goes, and could not read it",
-                    e);
-        }
-    }
-
-    /** An owner's work has ended before its time: by the job's own will, or as a failure. */
-    private void stopped(String what, Exception why)
-            throws JournalUnavailableException, InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException("while an owner of shard " + shard + " was at work");
-        }
-        if (tools.journal().currentState(tools.jobId()) == JobState.RUNNING) {
-            failed(what, why.getMessage());
-        }
-    }
-
-    /** Tried again a few times, after a while. */
-    private void failed(String what, String why)
-            throws JournalUnavailableException, InterruptedException {
-        failedAttempts++;
-        log.warn("shard {}: {}: {}", shard, what, why);
-        if (failedAttempts == times.hopAttempts()) {
-            giveUp("%s %d times: %s".formatted(what, failedAttempts, why));
-        } else {
-            tools.sleeper().sleep(times.backOff(failedAttempts));
-        }
-    }
-
-    private void hop(RepairJob job) throws JournalUnavailableException, InterruptedException {
-        RingPlan plan = record.plan();
-        OptionalInt next = plan.next();
-        if (next.isEmpty()) {
+        if (record.plan().next().isEmpty()) {
             rings++;
             stage = Stage.CLOSING;
-            return;
         }
-        int index = next.getAsInt();
-        HopReport before = plan.reports().get(index);
-        int sourceLoss = copies.last().roots().get(before.hop().from()).loss();
-        HopRunner.Attempt attempt = tools.runner().run(job, shard, index, before, sourceLoss);
-        HopReport report = attempt.report();
-        if (attempt instanceof HopRunner.Attempt.Finished) {
-            log.info(
-                    "{}: shard {} hop {} {}", job.name(), shard, notes.hop(report), report.phase());
-            failedAttempts = 0;
-            if (report.phase() != HopPhase.SKIPPED) {
-                tools.refusing().remove(report.hop().to());
-            }
-            RingPlan gone = plan.with(index, report);
-            copies.fillAlong(gone);
-            record.write(gone);
-        } else if (attempt instanceof HopRunner.Attempt.Stopped) {
-            boolean paused = tools.journal().currentState(tools.jobId()) != JobState.CANCELLED;
-            stage = Stage.GATHERING; // the roots may have moved by the time it goes on
-            record.write(plan.with(index, replanned(report, paused ? "paused" : "cancelled")));
-        } else if (attempt instanceof HopRunner.Attempt.Failed failed) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException("while " + notes.hop(report) + " ran");
-            }
-            failedAttempts++;
-            log.warn("{}: shard {} hop {}: {}", job.name(), shard, notes.hop(report), failed.why());
-            record.write(plan.with(index, replanned(report, failed.why())));
-            if (failedAttempts == times.hopAttempts()) {
-                tools.refusing().add(report.hop().to());
-                record.write(record.plan().abandonedAt(index, failed.why()));
-                giveUp(
-                        "hop %s failed %d times: %s"
-                                .formatted(notes.hop(report), failedAttempts, failed.why()));
-            } else {
-                // A full disk would cost each of thousands of shards the same pauses.
-                if (!tools.refusing().contains(report.hop().to())) {
-                    tools.sleeper().sleep(times.backOff(failedAttempts));
-                }
-                stage = Stage.GATHERING;
-            }
+        return true;
+    }
+
+    private Outcome read(OwnerRoot copy) throws InterruptedException {
+        return work.run(
+                () -> departure.read(copy),
+                notes.name(copy.owner())
+                        + " keeps its copy when another owner goes, and could not read it");
+    }
+
+    /** To see how the owners stand then. Returns as {@link #work} does. */
+    private boolean gatherAfter(Outcome outcome) {
+        stage = Stage.GATHERING;
+        if (outcome instanceof Outcome.GivenUp givenUp) {
+            giveUp(givenUp.why());
+            return givenUp.expected();
+        }
+        return outcome instanceof Outcome.Done
+                || outcome instanceof Outcome.Failed failed && failed.expected();
+    }
+
+    /** The work for another ring has failed. */
+    void gatherBeforeWork() {
+        if (stage == Stage.READING || stage == Stage.RESETTING || stage == Stage.HOPPING) {
+            stage = Stage.GATHERING;
         }
     }
 
-    private static HopReport replanned(HopReport report, String why) {
-        return report.phase().finished() ? report : report.replanned(why);
-    }
-
-    private void close(RepairJob job, OwnerSet current)
-            throws JournalUnavailableException, InterruptedException {
-        copies.gatherClosedCells(job, current);
-        Gathering gathering = copies.last();
+    /** After the roots of CLOSING. */
+    void close() {
+        Gathering gathering = last();
         record.noteAbsent(gathering.absent());
         if (waitsForOwners()) {
             return;
@@ -347,96 +335,103 @@ final class ShardRing {
         // One that has come back is no source before it is known how it stands (rules.md R5).
         boolean joined = !record.plan().nodes().containsAll(gathering.live());
         boolean unsure = joined && !gathering.settledAlike();
-        if ((unsure || !copies.stillAsIn(record.plan())) && rings <= times.extraRings()) {
+        List<NodeId> live = gathering.live();
+        if (rings > tools.times().extraRings()) {
+            stage = Stage.CONCLUDING;
+        } else if (unsure || !copies.stillAsIn(record.plan())) {
             stage = Stage.GATHERING;
-            return;
-        }
-        boolean worthIt = !gathering.equal() && gathering.live().size() > 1;
-        if (worthIt && rings <= times.extraRings()) {
-            List<NodeId> live = gathering.live();
+        } else if (!gathering.equal() && live.size() > 1) {
             copies.fill(gathering.whole());
             record.write(record.plan().further(live, record.start(live)));
             stage = Stage.HOPPING;
-            return;
-        }
-        conclude(job);
-    }
-
-    /**
-     * Certifies what the last gathering has shown, and tells the owners. Where one of them is to
-     * go, those that stay must have heard that they are whole.
-     */
-    private void conclude(RepairJob job) throws JournalUnavailableException, InterruptedException {
-        Gathering gathering = copies.last();
-        boolean someWhole = !copies.truth().isEmpty();
-        boolean alike = gathering.equal() && copies.wereAllIn(record.plan()) && someWhole;
-        boolean equal = alike && gathering.absent().isEmpty();
-        record.noteEqual(alike ? gathering.live() : List.of());
-        ShardRepair last =
-                record.repair()
-                        .endedUncertified(notes.whyNotCertified(gathering, someWhole, rings));
-        if (equal) {
-            Certification outcome = tools.certifier().certify(Map.of(shard, gathering)).get(shard);
-            if (outcome instanceof Certification.Overtaken) {
-                stage = Stage.GATHERING;
-                return;
-            }
-            last = outcome.ended(record.repair());
-        }
-        Set<NodeId> untold =
-                tools.ends()
-                        .ended(
-                                shard,
-                                gathering,
-                                copies.readable(),
-                                equal ? job.started() : Optional.empty());
-        untold.retainAll(gathering.heirs());
-        if (untold.isEmpty()) {
-            if (!stepBack()) {
-                end(last);
-            }
         } else {
-            record.noteEqual(List.of());
-            stage = Stage.GATHERING;
-            failed(notes.names(untold) + " could not be told that its copy is whole", "no answer");
+            stage = Stage.CONCLUDING;
         }
+    }
+
+    /** In CONCLUDING: whether the shard is to be certified. */
+    boolean areAllEqual() {
+        return areLiveEqual() && last().absent().isEmpty();
+    }
+
+    private boolean areLiveEqual() {
+        return last().equal() && copies.wereAllIn(record.plan()) && !copies.truth().isEmpty();
     }
 
     /**
-     * Notes that the owners are equal, if one of them is to go: by that record it counts for
-     * nothing any more.
-     *
-     * @return whether it was so, and the owners are to be asked again
+     * @param outcome empty unless {@link #areAllEqual}
+     * @return what the owners are to be notified of; empty if they have changed
      */
-    private boolean stepBack() throws JournalUnavailableException {
-        OwnerSet owners = copies.last().owners();
-        if (owners.leaving().isEmpty() || record.repair().equal().isEmpty()) {
-            return false;
+    Optional<RingEnd> conclude(RepairJob job, Optional<Certification> outcome) {
+        record.noteEqual(areLiveEqual() ? last().live() : List.of());
+        if (outcome.isEmpty()) {
+            String why = notes.whyNotCertified(last(), !copies.truth().isEmpty(), rings);
+            concluded = record.repair().endedUncertified(why);
+        } else if (outcome.get() instanceof Certification.Overtaken) {
+            stage = Stage.GATHERING;
+            return Optional.empty();
+        } else {
+            concluded = outcome.get().ended(record.repair());
         }
-        record.write();
-        if (tools.shards().ownersOf(shard).equals(Optional.of(owners))) {
-            return false;
-        }
-        rings = 0;
-        steppedBack = true;
-        tools.promise().steppedBack(shard);
-        stage = Stage.GATHERING;
-        return true;
+        return Optional.of(
+                new RingEnd(last(), copies.readable(), outcome.flatMap(all -> job.started())));
     }
 
-    private void giveUp(String why) throws JournalUnavailableException {
-        tools.ends().lift(shard);
+    /**
+     * Where an owner is to go, those that stay must know that they are whole.
+     *
+     * @param unconfirmed whole owners that may not
+     */
+    void notified(Set<NodeId> unconfirmed) {
+        List<NodeId> heirs = last().heirs().stream().filter(unconfirmed::contains).toList();
+        if (!heirs.isEmpty()) {
+            record.noteEqual(List.of());
+            gatherAfter(
+                    work.failed(
+                            notes.names(heirs) + " could not be told that its copy is whole",
+                            "no answer"));
+        } else if (stepBack()) {
+            stage = Stage.NOTIFIED;
+        } else {
+            endAsConcluded();
+        }
+    }
+
+    void endAsConcluded() {
+        end(concluded);
+    }
+
+    /**
+     * Records that the owners are equal, if one of them is to go: by that record it counts for
+     * nothing any more, and the next step finds other owners.
+     *
+     * @return whether one is
+     */
+    private boolean stepBack() {
+        steppingBack = !last().owners().leaving().isEmpty() && !record.repair().equal().isEmpty();
+        if (steppingBack) {
+            record.write();
+        }
+        return steppingBack;
+    }
+
+    void giveUp(String why) {
         record.noteEqual(List.of()); // so that no owner goes by what an earlier ring found
         end(record.repair().endedUncertified(why));
     }
 
-    private void end(ShardRepair last) throws JournalUnavailableException {
+    private void end(ShardRepair last) {
         record.end(last, resets.note());
         stage = Stage.ENDED;
-        log.info(
-                "shard {}: {}{}",
-                shard,
-                last.certified() ? "all owners are equal" : "not certified: ",
-                last.certified() ? "" : record.repair().note());
+    }
+
+    /** Once its end is in the journal. */
+    void logEnd() {
+        ShardRepair last = record.repair();
+        if (last.finished() && !last.certified()) {
+            log.info("shard {}: not certified: {}", shard, last.note());
+        } else {
+            log.info("shard {}: all owners are equal", shard);
+        }
     }
 }

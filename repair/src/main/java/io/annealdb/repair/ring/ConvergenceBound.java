@@ -1,6 +1,8 @@
 package io.annealdb.repair.ring;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The latest time of equality: how long it takes, at most, from a loss until all owners of the
@@ -39,10 +41,42 @@ public record ConvergenceBound(
 
     /** {@code interval + queue + 2(n-1) x (bytes / rate + hop timeout)}, to whole milliseconds. */
     public Duration latest() {
+        return checkInterval.plus(queueWait).plus(sending()).plus(timeouts());
+    }
+
+    /**
+     * Of the rings of several shards, one after the other. Those of a {@linkplain Batching batch}
+     * take each hop together, and count its timeout once.
+     */
+    public static Duration latestOfAll(List<ConvergenceBound> rings) {
+        Duration sum = Duration.ZERO;
+        List<Duration> shared = new ArrayList<>();
+        for (ConvergenceBound ring : rings) {
+            if (Batching.isSmall(ring.bytes, ring.bytesPerSecond)) {
+                sum = sum.plus(ring.latest()).minus(ring.timeouts());
+                shared.add(ring.timeouts());
+            } else {
+                sum = sum.plus(ring.latest());
+            }
+        }
+        long batches = (shared.size() + Batching.SHARDS_MAX - 1) / Batching.SHARDS_MAX;
+        return sum.plus(
+                shared.stream()
+                        .max(Duration::compareTo)
+                        .orElse(Duration.ZERO)
+                        .multipliedBy(batches));
+    }
+
+    private Duration sending() {
         long rate = bytesPerSecond == 0 ? UNLIMITED : bytesPerSecond;
-        Duration sending = Duration.ofMillis((long) Math.ceil(bytes * 1000.0 / rate));
-        return checkInterval
-                .plus(queueWait)
-                .plus(sending.plus(hopTimeout).multipliedBy(2L * (owners - 1)));
+        return Duration.ofMillis((long) Math.ceil(bytes * 1000.0 / rate)).multipliedBy(hops());
+    }
+
+    private Duration timeouts() {
+        return hopTimeout.multipliedBy(hops());
+    }
+
+    private long hops() {
+        return 2L * (owners - 1);
     }
 }

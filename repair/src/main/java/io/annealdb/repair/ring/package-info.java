@@ -6,6 +6,7 @@
  *                                                   └ first lap ┘ └ second ┘
  * </pre>
  *
- * {@link ConvergenceBound} says how long that can take.
+ * {@link ConvergenceBound} says how long that can take, {@link Batching} which rings are gone
+ * together.
  */
 package io.annealdb.repair.ring;

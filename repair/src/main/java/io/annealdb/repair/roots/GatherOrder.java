@@ -5,6 +5,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.RootsQuestion;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,8 +28,11 @@ public record GatherOrder(
         return new GatherOrder(repairId, at, shards, Map.of(), false);
     }
 
-    public GatherOrder leavingOut(ShardId shard, CellSet cells) {
-        return new GatherOrder(repairId, at, shards, Map.of(shard, cells), withSettledCells);
+    /** For those of its shards alone that are named. */
+    public GatherOrder leavingOut(Map<ShardId, CellSet> cells) {
+        Map<ShardId, OwnerSet> named = new LinkedHashMap<>(shards);
+        named.keySet().retainAll(cells.keySet());
+        return new GatherOrder(repairId, at, named, cells, withSettledCells);
     }
 
     public GatherOrder withSettled() {

@@ -56,6 +56,11 @@ public record Gathering(
         return roots.values().stream().allMatch(root -> root.settling().alike(first));
     }
 
+    /** Of the largest copy; 0 if nobody has answered. */
+    public long bytesMax() {
+        return roots.values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
+    }
+
     /** One of those that answered. */
     public OwnerRoot any() {
         return roots.get(roots.firstKey());

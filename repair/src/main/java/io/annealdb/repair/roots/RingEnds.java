@@ -2,6 +2,7 @@ package io.annealdb.repair.roots;
 
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
 import io.annealdb.repair.owner.PendingAnswer;
@@ -9,7 +10,10 @@ import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells owners how a job's rings ended, and remembers where its fences stand, so that none is left
- * behind on an owner that can be reached. One that cannot keeps its fence, which refuses only what
+ * Notifies owners how a job's rings ended, and remembers where its fences stand, so that none is
+ * left on an owner that can be reached. One that cannot keeps its fence, which refuses only what
  * nobody sends, until the next repair's takes its place. For one thread.
  */
 public final class RingEnds {
@@ -30,6 +34,14 @@ public final class RingEnds {
 
     /** An owner opens each, and fsyncs twice, within the deadline of one call. */
     private static final int LIFTED_AT_ONCE = 256;
+
+    /** What one message says of all its shards. */
+    private record Notice(NodeId owner, boolean whole, Optional<Instant> debtsPaidBefore) {
+        static final Comparator<Notice> ORDER =
+                Comparator.comparing(Notice::owner)
+                        .thenComparing(Notice::whole)
+                        .thenComparing(notice -> notice.debtsPaidBefore().orElse(Instant.MIN));
+    }
 
     private final String repairId;
     private final Owners owners;
@@ -50,77 +62,56 @@ public final class RingEnds {
     }
 
     /**
-     * A ring has ended, with a last gathering.
+     * Rings have ended. An owner gets one message for all that have ended alike for it, and all
+     * owners at the same time.
      *
-     * @param whole owners that may be read again
-     * @param debtsPaidBefore if all owners were equal
-     * @return those of the whole ones that have not confirmed it
+     * @return for each shard, those of its whole owners that have not confirmed it
      */
-    public Set<NodeId> ended(
-            ShardId shard, Gathering last, Set<NodeId> whole, Optional<Instant> debtsPaidBefore) {
-        Set<NodeId> unconfirmed = new TreeSet<>();
-        for (NodeId owner : last.live()) {
-            boolean notified =
-                    notifyOwner(
-                            owner,
-                            lossOf(shard, owner, last),
-                            whole.contains(owner),
-                            debtsPaidBefore);
-            if (!notified && whole.contains(owner)) {
-                unconfirmed.add(owner);
-            }
-        }
-        liftElsewhere(shard, Set.copyOf(last.live()));
+    public Map<ShardId, Set<NodeId>> ended(Map<ShardId, RingEnd> rings) {
+        Map<Notice, SortedMap<ShardId, Integer>> notices = new TreeMap<>(Notice.ORDER);
+        Map<ShardId, Set<NodeId>> unconfirmed = new HashMap<>();
+        rings.forEach(
+                (shard, end) -> {
+                    unconfirmed.put(shard, new TreeSet<>());
+                    for (OwnerRoot root : end.last().roots().values()) {
+                        Notice notice =
+                                new Notice(
+                                        root.owner(),
+                                        end.whole().contains(root.owner()),
+                                        end.debtsPaidBefore());
+                        notices.computeIfAbsent(notice, first -> new TreeMap<>())
+                                .put(shard, root.loss());
+                    }
+                    fences.getOrDefault(shard, new TreeSet<>()).removeAll(end.last().live());
+                });
+        Map<Notice, PendingAnswer<Void>> sent = new LinkedHashMap<>();
+        notices.forEach((notice, shards) -> sent.put(notice, send(notice, shards)));
+        sent.forEach(
+                (notice, answer) -> {
+                    if (!isNotified(notice.owner(), answer) && notice.whole()) {
+                        notices.get(notice)
+                                .keySet()
+                                .forEach(shard -> unconfirmed.get(shard).add(notice.owner()));
+                    }
+                });
+        lift(rings.keySet());
         return unconfirmed;
-    }
-
-    /** All owners of some shards were equal and whole at once: a message an owner. */
-    public void allWhole(Map<ShardId, Gathering> equal, Optional<Instant> debtsPaidBefore) {
-        SortedMap<NodeId, SortedMap<ShardId, Integer>> byOwner = new TreeMap<>();
-        equal.forEach(
-                (shard, gathering) ->
-                        gathering
-                                .live()
-                                .forEach(
-                                        owner ->
-                                                byOwner.computeIfAbsent(
-                                                                owner, id -> new TreeMap<>())
-                                                        .putAll(lossOf(shard, owner, gathering))));
-        SortedMap<NodeId, PendingAnswer<Void>> sent = new TreeMap<>();
-        byOwner.forEach(
-                (owner, shards) -> sent.put(owner, send(owner, shards, true, debtsPaidBefore)));
-        sent.forEach(this::isNotified);
-        equal.keySet().forEach(fences::remove);
-    }
-
-    private static SortedMap<ShardId, Integer> lossOf(ShardId shard, NodeId owner, Gathering last) {
-        return new TreeMap<>(Map.of(shard, last.roots().get(owner).loss()));
-    }
-
-    /** The shard's repair is over, and no gathering has anything to tell. */
-    public void lift(ShardId shard) {
-        liftElsewhere(shard, Set.of());
-    }
-
-    private void liftElsewhere(ShardId shard, Set<NodeId> notified) {
-        Set<NodeId> fenced = fences.remove(shard);
-        if (fenced != null) {
-            fenced.stream()
-                    .filter(owner -> !notified.contains(owner))
-                    .forEach(owner -> lift(owner, List.of(shard)));
-        }
     }
 
     /** The job goes on no more, at least for now. */
     public void liftAll() {
+        lift(List.copyOf(fences.keySet()));
+    }
+
+    /** The repair of these shards is over, and no gathering has anything to say. */
+    public void lift(Collection<ShardId> over) {
         SortedMap<NodeId, List<ShardId>> byOwner = new TreeMap<>();
-        fences.forEach(
-                (shard, fenced) ->
-                        fenced.forEach(
-                                owner ->
-                                        byOwner.computeIfAbsent(owner, id -> new ArrayList<>())
-                                                .add(shard)));
-        fences.clear();
+        for (ShardId shard : over) {
+            for (NodeId owner : fences.getOrDefault(shard, Set.of())) {
+                byOwner.computeIfAbsent(owner, id -> new ArrayList<>()).add(shard);
+            }
+            fences.remove(shard);
+        }
         byOwner.forEach(
                 (owner, shards) -> {
                     for (int from = 0; from < shards.size(); from += LIFTED_AT_ONCE) {
@@ -137,23 +128,13 @@ public final class RingEnds {
     private boolean lift(NodeId owner, List<ShardId> shards) {
         SortedMap<ShardId, Integer> whateverWasLost = new TreeMap<>();
         shards.forEach(shard -> whateverWasLost.put(shard, 0));
-        return notifyOwner(owner, whateverWasLost, false, Optional.empty());
+        return isNotified(owner, send(new Notice(owner, false, Optional.empty()), whateverWasLost));
     }
 
-    private boolean notifyOwner(
-            NodeId owner,
-            SortedMap<ShardId, Integer> shards,
-            boolean whole,
-            Optional<Instant> debtsPaidBefore) {
-        return isNotified(owner, send(owner, shards, whole, debtsPaidBefore));
-    }
-
-    private PendingAnswer<Void> send(
-            NodeId owner,
-            SortedMap<ShardId, Integer> shards,
-            boolean whole,
-            Optional<Instant> debtsPaidBefore) {
-        return owners.sendRingEnded(owner, new RingEnded(repairId, shards, whole, debtsPaidBefore));
+    private PendingAnswer<Void> send(Notice notice, SortedMap<ShardId, Integer> losses) {
+        return owners.sendRingEnded(
+                notice.owner(),
+                new RingEnded(repairId, losses, notice.whole(), notice.debtsPaidBefore()));
     }
 
     private boolean isNotified(NodeId owner, PendingAnswer<Void> answer) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,6 +56,38 @@ public final class RootGatherer {
 
     /** Roots of several shards, a call an owner, all at once. */
     public Map<ShardId, Gathering> gather(GatherOrder order) throws InterruptedException {
+        return gatherings(order, answers(order));
+    }
+
+    /**
+     * The same, where an owner's silence ends the repair of a shard. One copy that it cannot answer
+     * for fails the whole call, so an owner that has failed is asked for each shard alone.
+     */
+    public Map<ShardId, Gathering> gatherForRings(GatherOrder order) throws InterruptedException {
+        Map<NodeId, OwnerRoots> answers = answers(order);
+        order.questions()
+                .forEach(
+                        (owner, question) -> {
+                            if (question.shards().size() > 1) {
+                                answers.computeIfAbsent(
+                                        owner, silent -> askSingly(silent, question));
+                            }
+                        });
+        return gatherings(order, answers);
+    }
+
+    private OwnerRoots askSingly(NodeId owner, RootsQuestion all) {
+        Map<ShardId, OwnerRoot> roots = new HashMap<>();
+        for (RootsQuestion.Asked shard : all.shards()) {
+            RootsQuestion one =
+                    new RootsQuestion(
+                            List.of(shard), all.at(), all.repairId(), all.withSettledCells());
+            ask(Map.of(owner, one)).values().forEach(answer -> roots.putAll(answer.byShard()));
+        }
+        return new OwnerRoots(roots, 0);
+    }
+
+    private Map<NodeId, OwnerRoots> answers(GatherOrder order) throws InterruptedException {
         SortedMap<NodeId, RootsQuestion> asked = order.questions();
         Map<NodeId, OwnerRoots> answers = ask(asked);
         asked.keySet().removeIf(owner -> answers.containsKey(owner) || away.contains(owner));
@@ -64,6 +97,11 @@ public final class RootGatherer {
             away.addAll(asked.keySet());
         }
         away.removeAll(answers.keySet());
+        return answers;
+    }
+
+    private static Map<ShardId, Gathering> gatherings(
+            GatherOrder order, Map<NodeId, OwnerRoots> answers) {
         Map<ShardId, Gathering> gathered = new LinkedHashMap<>();
         order.shards()
                 .forEach(

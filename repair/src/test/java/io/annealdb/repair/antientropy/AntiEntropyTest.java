@@ -401,10 +401,11 @@ class AntiEntropyTest {
     @Test
     void whatWaitsBehindOthersIsPromisedLater() throws Exception {
         cluster.jobs = 1;
-        cluster.write(cluster.shard(7), 99, 1, 2);
-        cluster.write(cluster.shard(8), 99, 1, 2);
+        for (int id = 7; id < 40; id++) { // one more than a batch
+            cluster.write(cluster.shard(id), 99, 1, 2);
+        }
         pass(75);
-        assertThat(counts.promises()).hasSize(2);
+        assertThat(counts.promises()).hasSize(33);
         assertThat(counts.promises().values())
                 .allSatisfy(time -> assertThat(time).isAfter(cluster.now.plusSeconds(460)));
     }

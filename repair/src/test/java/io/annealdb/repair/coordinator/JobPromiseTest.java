@@ -52,7 +52,7 @@ class JobPromiseTest {
         cluster.beforeHop(2, () -> cluster.kill(3));
         cluster.run();
         assertThat(cluster.promises)
-                .containsExactly("within 1200 s", "within 600 s without [3]: data-3 went away");
+                .containsExactly("within 240 s", "within 120 s without [3]: data-3 went away");
     }
 
     @Test

@@ -30,7 +30,7 @@ final class SettlingCopy {
     private long answeredAt;
     private ShardRoot answeredRoot;
 
-    OwnerRoot answer(NodeId self, RootsQuestion question, RootsQuestion.Asked asked) {
+    OwnerRoot answer(NodeId self, RootsQuestion question, RootsQuestion.Asked asked, long bytes) {
         if (!failure.isEmpty()) {
             ShardRoot none = ShardRoot.untold(self.value());
             return new OwnerRoot(self, ReplicaHealth.DAMAGED, none, 0, 0, failure);
@@ -49,7 +49,7 @@ final class SettlingCopy {
                         question.withSettledCells() ? Optional.of(settled) : Optional.empty(),
                         false,
                         Optional.empty());
-        return new OwnerRoot(self, replica.health(), replica.losses(), root, 0, 0, "", told);
+        return new OwnerRoot(self, replica.health(), replica.losses(), root, bytes, 0, "", told);
     }
 
     private CellSet open(long at) {

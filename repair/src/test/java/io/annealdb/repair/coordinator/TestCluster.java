@@ -73,7 +73,7 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     private Runnable whileAsked = () -> {};
     private final Map<ShardId, ShardCertificate> certificates = new HashMap<>();
     private RepairJob job;
-    private int hopsOrdered;
+    int hopsOrdered;
     boolean leading = true;
 
     /** Owners that are to come or to go. */
@@ -98,6 +98,17 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     Runnable beforeCommit = () -> {};
     Runnable whileWaiting = () -> {};
     int records;
+    int rootCalls;
+
+    /** Of the job that is started next. */
+    long rate;
+
+    /** Shards whose copies say that they are too large for a batch. */
+    final Set<ShardId> large = new HashSet<>();
+
+    /** Shards for which the second owner fails whenever it is asked for roots. */
+    final Set<ShardId> unanswerable = new HashSet<>();
+
     final List<List<ShardCertificate>> commits = new ArrayList<>();
     final List<ShardId> standing = new ArrayList<>();
     Instant now = T0;
@@ -213,7 +224,7 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
         job =
                 RepairJob.queued(
                         1,
-                        new JobOrder(RepairKind.OPERATOR, "", 0, acceptLoss, 1),
+                        new JobOrder(RepairKind.OPERATOR, "", rate, acceptLoss, 1),
                         T0,
                         copies.keySet().stream()
                                 .map(id -> ShardRepair.queued(id, start, List.of(), plannedRoots))
@@ -231,7 +242,8 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
                         Duration.ofMillis(500),
                         2,
                         AWAY_MAX);
-        return new RepairCoordinator(this, this, this, this, this::pass, times);
+        return new RepairCoordinator(
+                this, this, this, this, this::pass, () -> now, Runnable::run, times);
     }
 
     private void pass(Duration time) {
@@ -293,13 +305,18 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
 
     private OwnerRoots roots(NodeId owner, RootsQuestion question)
             throws OwnerUnavailableException {
+        rootCalls++;
         checkAlive(owner);
         whileAsked.run();
         Map<ShardId, OwnerRoot> answers = new HashMap<>();
         for (RootsQuestion.Asked asked : question.shards()) {
+            if (owner.value() == 2 && unanswerable.contains(asked.shard())) {
+                throw new OwnerUnavailableException(owner, "no answer in time");
+            }
+            long bytes = large.contains(asked.shard()) ? 20_000_000 : 0;
             answers.put(
                     asked.shard(),
-                    copies.get(asked.shard()).get(owner).answer(owner, question, asked));
+                    copies.get(asked.shard()).get(owner).answer(owner, question, asked, bytes));
         }
         return new OwnerRoots(answers, 80L * answers.size());
     }

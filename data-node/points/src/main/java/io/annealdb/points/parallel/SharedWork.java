@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 
 /**
  * Work in parts, done by the thread that wants it and by those that come to help in time. It never
@@ -14,6 +15,14 @@ public final class SharedWork<T> {
 
     public SharedWork(List<? extends Callable<T>> work) {
         work.forEach(part -> parts.add(new Part<>(part)));
+    }
+
+    /** Does all parts with so many threads at most, this one among them; as {@link #finish}. */
+    public List<T> finish(Executor helpers, int threads) {
+        for (int helper = 1; helper < Math.min(threads, parts.size()); helper++) {
+            helpers.execute(this::help);
+        }
+        return finish();
     }
 
     /** Does parts that nobody has begun, from the last on, until there are none. */

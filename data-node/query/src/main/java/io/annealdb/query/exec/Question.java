@@ -418,12 +418,9 @@ public sealed interface Question<A> {
             for (ShardContent.Part part : copy.parts(localScan(), partsMax)) {
                 parts.add(() -> total(part, holding));
             }
-            SharedWork<GroupTotals> work = new SharedWork<>(parts);
-            for (int helper = 1; helper < Math.min(means.threads, parts.size()); helper++) {
-                means.helpers.execute(work::help);
-            }
+            List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers, means.threads);
             GroupTotals all = new GroupTotals(what, holding);
-            for (GroupTotals some : work.finish()) {
+            for (GroupTotals some : totals) {
                 holding.accept(0);
                 all.merge(some);
             }

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,7 @@ public final class RepairRunner implements Leadership.Listener, Closeable {
             Channels channels,
             InstantSource clock,
             Scheduler scheduler,
+            Executor threads,
             MetricRegistry metrics,
             String name) {
         this.log = log;
@@ -80,6 +82,8 @@ public final class RepairRunner implements Leadership.Listener, Closeable {
                         journal,
                         progress,
                         Sleeper.THREAD,
+                        clock,
+                        threads,
                         CoordinatorTimes.DEFAULT);
         this.name = name;
         metrics.register("repair.jobs.running", (Gauge<Integer>) this::runningNow);

@@ -1,0 +1,211 @@
+package io.annealdb.repair.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
+import io.annealdb.repair.job.HopReport;
+import io.annealdb.repair.job.JobState;
+import io.annealdb.repair.job.RepairJob;
+import io.annealdb.repair.job.ShardRepair;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RingBatchTest {
+    /** Shards 7 and up, of each of which the first owner alone has a point. */
+    private static TestCluster differing(int shards, int owners) {
+        TestCluster cluster = TestCluster.of(owners);
+        for (int id = 7; id < 7 + shards; id++) {
+            cluster.addShard(new ShardId(id), owners);
+            cluster.write(new ShardId(id), 1);
+        }
+        return cluster;
+    }
+
+    private static RepairJob repair(TestCluster cluster) {
+        cluster.startJob(1, false);
+        return cluster.run();
+    }
+
+    private static List<Long> uncertified(RepairJob job) {
+        return job.shards().stream()
+                .filter(shard -> !shard.certified())
+                .map(shard -> shard.shard().value())
+                .toList();
+    }
+
+    private static List<Long> shardsOfHops(TestCluster cluster) {
+        List<Long> shards = new ArrayList<>();
+        cluster.failing(hop -> shards.add(hop.shard().value()));
+        return shards;
+    }
+
+    private static Duration waited(TestCluster cluster) {
+        return Duration.between(TestCluster.T0, cluster.now);
+    }
+
+    @Test
+    void aFullBatchTakesTheCallsAndRecordsOfOneShard() {
+        TestCluster one = differing(1, 3);
+        TestCluster many = differing(32, 3);
+
+        repair(one);
+
+        assertThat(uncertified(repair(many))).isEmpty();
+        assertThat(many.rootCalls).isEqualTo(one.rootCalls);
+        assertThat(many.records).isEqualTo(one.records);
+        assertThat(many.commits).singleElement().satisfies(all -> assertThat(all).hasSize(32));
+        assertThat(many.ended).hasSize(3);
+        assertThat(many.promises).isEqualTo(one.promises);
+        assertThat(many.fences()).isEmpty();
+    }
+
+    @Test
+    void oneShardMoreMakesAnotherBatch() {
+        TestCluster cluster = differing(33, 3);
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+        assertThat(cluster.commits).extracting(List::size).containsExactly(32, 1);
+        assertThat(cluster.promises).containsExactly("within 480 s");
+    }
+
+    @Test
+    void aLargeShardHasItsRingAlone() {
+        TestCluster cluster = differing(4, 2);
+        cluster.large.addAll(Set.of(new ShardId(8), new ShardId(10)));
+        List<Long> hops = shardsOfHops(cluster);
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+        assertThat(hops).containsExactly(7L, 9L, 7L, 9L, 8L, 8L, 10L, 10L);
+        assertThat(cluster.promises).containsExactly("within 364 s");
+    }
+
+    @Test
+    void anOwnerThatDiesCostsOneFailedHop() {
+        TestCluster cluster = differing(10, 3);
+        cluster.beforeHop(3, () -> cluster.kill(2));
+
+        RepairJob job = repair(cluster);
+
+        assertThat(job.state()).isEqualTo(JobState.DONE);
+        assertThat(job.shards())
+                .allSatisfy(
+                        shard -> {
+                            assertThat(shard.absent()).containsExactly(new NodeId(2));
+                            assertThat(shard.equal()).containsExactly(new NodeId(1), new NodeId(3));
+                        });
+        assertThat(cluster.hopsOrdered).as("two, the failed one, two for each shard").isEqualTo(23);
+    }
+
+    @Test
+    void aShardWhoseHopsFailKeepsNoOtherFromItsCertificate() {
+        TestCluster cluster = differing(5, 2);
+        cluster.failing(
+                hop -> {
+                    if (hop.shard().value() == 9) {
+                        throw new IllegalStateException("a broken block");
+                    }
+                });
+
+        RepairJob job = repair(cluster);
+
+        assertThat(job.state()).isEqualTo(JobState.FAILED);
+        assertThat(uncertified(job)).containsExactly(9L);
+        assertThat(cluster.fences()).isEmpty();
+    }
+
+    @Test
+    void norDoesAShardThatFailsTheCallForRoots() {
+        TestCluster cluster = differing(5, 2);
+        cluster.unanswerable.add(new ShardId(9));
+
+        assertThat(uncertified(repair(cluster))).containsExactly(9L);
+    }
+
+    @Test
+    void aShardThatIsDroppedLeavesTheBatch() {
+        TestCluster cluster = differing(3, 2);
+        cluster.beforeHop(2, cluster::drop);
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+        assertThat(cluster.repair().note()).isEqualTo(ShardRepair.DROPPED);
+    }
+
+    @Test
+    void aPauseBeginsNoFurtherHopAndLosesNone() {
+        TestCluster cluster = differing(10, 2);
+        cluster.beforeHop(4, () -> cluster.command(JobState.PAUSED, ""));
+
+        repair(cluster);
+
+        assertThat(cluster.hopsOrdered).isEqualTo(4);
+        assertThat(cluster.fences()).isEmpty();
+        cluster.command(JobState.QUEUED, "");
+        RepairJob job = cluster.run();
+        assertThat(uncertified(job)).isEmpty();
+        assertThat(job.shards())
+                .allSatisfy(
+                        shard ->
+                                assertThat(
+                                                shard.hops().stream()
+                                                        .mapToLong(HopReport::pointsSent)
+                                                        .sum())
+                                        .isOne());
+    }
+
+    @Test
+    void aCancelEndsAllRingsOfTheBatch() {
+        TestCluster cluster = differing(10, 2);
+        cluster.beforeHop(4, () -> cluster.command(JobState.CANCELLED, ""));
+
+        assertThat(repair(cluster).shards())
+                .extracting(ShardRepair::note)
+                .containsOnly("cancelled");
+        assertThat(cluster.hopsOrdered).isEqualTo(4);
+        assertThat(cluster.fences()).isEmpty();
+    }
+
+    @Test
+    void theNextLeaderGoesOnWithHopsThatWereNotRecorded() {
+        TestCluster cluster = differing(10, 3);
+        cluster.beforeHop(15, () -> cluster.leading = false);
+        repair(cluster);
+        cluster.leading = true;
+
+        assertThat(uncertified(cluster.run())).isEmpty();
+    }
+
+    @Test
+    void anOwnerThatComesAndIsAwayIsAwaitedAsLongAsForOneShard() {
+        List<Duration> waits = new ArrayList<>();
+        for (int shards : List.of(1, 10)) {
+            TestCluster cluster = differing(shards, 3);
+            cluster.coming = Set.of(new NodeId(3));
+            cluster.kill(3);
+            repair(cluster);
+            waits.add(waited(cluster));
+        }
+
+        assertThat(waits.get(1))
+                .isEqualTo(waits.get(0))
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(4));
+    }
+
+    @Test
+    void theHopsOfSmallShardsTogetherHoldToTheRate() {
+        TestCluster cluster = differing(40, 2);
+        cluster.rate = 200;
+
+        long payload =
+                repair(cluster).shards().stream()
+                        .flatMap(shard -> shard.hops().stream())
+                        .mapToLong(HopReport::payloadBytes)
+                        .sum();
+
+        assertThat(payload).isGreaterThan(5 * cluster.rate);
+        assertThat(waited(cluster).toMillis()).isEqualTo(payload * 1000 / cluster.rate - 1000);
+    }
+}

@@ -7,17 +7,22 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /**
  * All comparisons that this node is the successor of: a {@link HopSuccessor} for each source and
- * shard, made at its first question and closed when the source has been silent too long. A source
- * that comes back after that finds a fresh one, which knows how to go on. May be called from any
- * thread; questions of one source about one shard are answered one after another.
+ * shard, made at its first question and closed when its ring ends, when the source has been silent
+ * too long, or when there are too many. A source that comes back after that finds a fresh one,
+ * which knows how to go on. May be called from any thread; questions of one source about one shard
+ * are answered one after another.
  */
 public final class HopSuccessors implements Closeable {
+    /** Each holds a snapshot, and no source says when it has asked its last question. */
+    static final int OPEN_MAX = 128;
+
     private record Asked(NodeId source, String repairId, ShardId shard) {}
 
     private static final class Open {
@@ -32,7 +37,9 @@ public final class HopSuccessors implements Closeable {
 
     private final InstantSource clock;
     private final Duration idleMax;
-    private final Map<Asked, Open> open = new HashMap<>();
+
+    /** The one that was asked longest ago first. */
+    private final Map<Asked, Open> open = new LinkedHashMap<>(OPEN_MAX, 0.75f, true);
 
     public HopSuccessors(InstantSource clock, Duration idleMax) {
         this.clock = clock;
@@ -49,6 +56,9 @@ public final class HopSuccessors implements Closeable {
             mine = open.computeIfAbsent(asked, a -> new Open(new HopSuccessor(replica)));
             mine.lastAskedMillis = clock.millis();
             mine.answering++;
+            if (open.size() > OPEN_MAX) {
+                closeIf((other, each) -> open.size() > OPEN_MAX);
+            }
         }
         try {
             synchronized (mine) {
@@ -64,11 +74,22 @@ public final class HopSuccessors implements Closeable {
     /** Closes what has been idle too long; to be called now and then. */
     public void closeIdle() {
         long before = clock.millis() - idleMax.toMillis();
+        closeIf((asked, each) -> each.lastAskedMillis < before);
+    }
+
+    /** The ring of a repair over a shard has ended. */
+    public void close(String repairId, ShardId shard) {
+        closeIf((asked, each) -> asked.shard().equals(shard) && asked.repairId().equals(repairId));
+    }
+
+    /** Never one that is answering. */
+    private void closeIf(BiPredicate<Asked, Open> isOver) {
         synchronized (open) {
-            for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
-                Open each = all.next();
-                if (each.answering == 0 && each.lastAskedMillis < before) {
-                    each.successor.close();
+            for (Iterator<Map.Entry<Asked, Open>> all = open.entrySet().iterator();
+                    all.hasNext(); ) {
+                Map.Entry<Asked, Open> each = all.next();
+                if (each.getValue().answering == 0 && isOver.test(each.getKey(), each.getValue())) {
+                    each.getValue().successor.close();
                     all.remove();
                 }
             }

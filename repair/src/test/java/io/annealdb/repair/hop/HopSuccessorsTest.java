@@ -98,4 +98,25 @@ class HopSuccessorsTest {
                                                         false))));
         assertThat(((LeafAnswer.Keys) answer.leaves().get(0)).keys().size()).isZero();
     }
+
+    @Test
+    void theEndOfARingClosesItsSnapshot() throws IOException {
+        compare();
+        successors.close("r-2", SHARD);
+        successors.close("r-1", new ShardId(8));
+        assertThat(replica.openSnapshots()).isEqualTo(1);
+        successors.close("r-1", SHARD);
+        assertThat(replica.openSnapshots()).isZero();
+    }
+
+    @Test
+    void aCheckOfManyShardsLeavesABoundedNumberOfSnapshots() throws IOException {
+        byte[] compare =
+                QuestionCodec.encode(
+                        new Question.Compare(1, ShardRoot.EMPTY, false, SettledCells.NONE));
+        for (int shard = 1; shard < HopSuccessors.OPEN_MAX + 10; shard++) {
+            successors.answer(SOURCE, "", new ShardId(shard), replica, compare);
+        }
+        assertThat(replica.openSnapshots()).isEqualTo(HopSuccessors.OPEN_MAX);
+    }
 }

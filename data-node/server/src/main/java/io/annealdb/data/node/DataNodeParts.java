@@ -120,6 +120,7 @@ public final class DataNodeParts implements Closeable {
                         writes.debts,
                         around.steady(),
                         around.sleeper(),
+                        around.scheduler()::execute,
                         ForegroundGuard.ofWrites(
                                 writes.counters.latency(),
                                 config.repair().foregroundP99Budget(),

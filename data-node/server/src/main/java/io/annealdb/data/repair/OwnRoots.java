@@ -53,11 +53,7 @@ final class OwnRoots {
         this.life = started.hashCode();
     }
 
-    List<OwnerRoot> answer(RootsQuestion question) {
-        return question.shards().stream().map(asked -> answer(question, asked)).toList();
-    }
-
-    private OwnerRoot answer(RootsQuestion question, Asked asked) {
+    OwnerRoot answer(RootsQuestion question, Asked asked) {
         Optional<Shard> shard;
         try {
             copies.knowOwners(asked.shard(), asked.ownerEpoch());

@@ -10,9 +10,11 @@ import io.annealdb.data.peer.CopySession;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.RefusedException;
 import io.annealdb.data.peer.VerifiedCopy;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.HopOutcome;
@@ -29,6 +31,7 @@ import io.annealdb.repair.owner.ResetReport;
 import io.annealdb.repair.owner.ResetTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
+import io.annealdb.repair.ring.Batching;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FileIntake;
 import io.annealdb.storage.FirstFailure;
@@ -42,11 +45,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +81,7 @@ public final class RepairCalls implements Closeable {
     private final DebtLedger debts;
     private final InstantSource clock;
     private final Sleeper sleeper;
+    private final Executor helpers;
     private final ForegroundGuard guard;
     private final Consumer<ShardId> filled;
     private final HopSuccessors successors;
@@ -96,6 +104,7 @@ public final class RepairCalls implements Closeable {
             DebtLedger debts,
             InstantSource clock,
             Sleeper sleeper,
+            Executor helpers,
             ForegroundGuard guard,
             Consumer<ShardId> filled,
             MetricRegistry metrics) {
@@ -109,6 +118,7 @@ public final class RepairCalls implements Closeable {
         this.debts = debts;
         this.clock = clock;
         this.sleeper = sleeper;
+        this.helpers = helpers;
         this.guard = guard;
         this.filled = filled;
         this.successors = new HopSuccessors(clock, SUCCESSOR_IDLE_MAX);
@@ -121,7 +131,15 @@ public final class RepairCalls implements Closeable {
 
     /** Roots of some of this node's copies, behind a fence if a repair asks. */
     public List<OwnerRoot> roots(RootsQuestion question) {
-        return roots.answer(question);
+        return question.fenced()
+                ? fsyncing(question.shards(), asked -> roots.answer(question, asked))
+                : Each.map(question.shards(), asked -> roots.answer(question, asked));
+    }
+
+    /** Work for each of several shards that mostly waits for the disk: a few at a time. */
+    private <S, R> List<R> fsyncing(Collection<S> shards, Function<S, R> work) {
+        List<Callable<R>> parts = Each.map(shards, shard -> () -> work.apply(shard));
+        return new SharedWork<>(parts).finish(helpers, Batching.HOPS_AT_ONCE);
     }
 
     /** What this node says of a copy that it holds. */
@@ -241,19 +259,25 @@ public final class RepairCalls implements Closeable {
     }
 
     public void ringEnded(RingEnded ended) {
-        FirstFailure failure = new FirstFailure();
-        for (ShardId shard : ended.shards().keySet()) {
-            failure.of(() -> ringEnded(shard, ended));
-        }
         try {
-            failure.rethrow();
+            for (FirstFailure failure :
+                    fsyncing(ended.shards().keySet(), shard -> tryRingEnded(shard, ended))) {
+                failure.rethrow();
+            }
             payDebts(ended);
         } catch (IOException e) {
             throw new RefusedException("the end of the ring cannot be noted: " + e);
         }
     }
 
+    private FirstFailure tryRingEnded(ShardId id, RingEnded ended) {
+        FirstFailure failure = new FirstFailure();
+        failure.of(() -> ringEnded(id, ended));
+        return failure;
+    }
+
     private void ringEnded(ShardId id, RingEnded ended) throws IOException {
+        successors.close(ended.repairId(), id);
         Optional<Shard> shard = engine.shard(id);
         if (shard.isPresent()) {
             Settling settling = shard.get().settling();

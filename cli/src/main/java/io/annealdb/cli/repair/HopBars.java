@@ -5,9 +5,11 @@ import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Style;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
+import io.annealdb.points.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A repair as it runs: the hops of the shard at work, a bar for each, and how far the job is.
@@ -24,6 +26,9 @@ public final class HopBars {
 
     /** What stands beside a bar: names, state, points, bytes, gaps. */
     private static final int COLUMNS_BESIDE = 60;
+
+    private static final Set<String> RUNNING = Set.of("comparing", "streaming");
+    private static final Set<String> OPEN = Set.of("planned", "comparing", "streaming");
 
     private final ProgressLines lines;
     private final int cells;
@@ -45,18 +50,21 @@ public final class HopBars {
 
     private List<String> lines(RepairReport job) {
         List<RepairReport.Shard> shards = job.shards();
-        int at = atWork(shards);
         List<String> drawn = new ArrayList<>();
-        if (at < 0) {
+        if (shards.isEmpty()) {
             drawn.add(name(job) + " " + job.state());
             return drawn;
         }
-        RepairReport.Shard shard = shards.get(at);
+        List<RepairReport.Shard> open = Each.filter(shards, shard -> hasHop(shard, OPEN));
+        RepairReport.Shard shard =
+                Each.first(open, some -> hasHop(some, RUNNING))
+                        .orElse(open.isEmpty() ? shards.get(shards.size() - 1) : open.get(0));
+        int number = Math.min(shards.size() - open.size() + 1, shards.size());
         drawn.add(
                 lines.styled(Style.BOLD, name(job) + " " + job.state())
                         + "  shard "
                         + shard.id()
-                        + lines.styled(Style.DIM, "  " + (at + 1) + " of " + shards.size()));
+                        + lines.styled(Style.DIM, "  " + number + " of " + shards.size()));
         int width = shard.hops().stream().mapToInt(hop -> name(hop).length()).max().orElse(0);
         shard.hops().forEach(hop -> drawn.add(line(hop, width)));
         return drawn;
@@ -66,16 +74,8 @@ public final class HopBars {
         return job.id() == null ? "exchange" : job.id();
     }
 
-    /** The last shard of which a hop has begun. */
-    private static int atWork(List<RepairReport.Shard> shards) {
-        for (int at = shards.size() - 1; at >= 0; at--) {
-            boolean begun =
-                    shards.get(at).hops().stream().anyMatch(hop -> !hop.state().equals("planned"));
-            if (begun || at == 0) {
-                return at;
-            }
-        }
-        return -1;
+    private static boolean hasHop(RepairReport.Shard shard, Set<String> states) {
+        return shard.hops().stream().anyMatch(hop -> states.contains(hop.state()));
     }
 
     private String line(RepairReport.Hop hop, int width) {

@@ -39,6 +39,18 @@ class HopBarsTest {
     }
 
     @Test
+    void shardsThatWereEqualAreDoneWhereverTheyStand() {
+        new HopBars(new Terminal(err, err, true, true, 80, 24, ""))
+                .draw(
+                        job(
+                                shard(1, hop("verified", 120, 120), hop("planned", 0, 0)),
+                                shard(2, hop("streaming", 30, 120), hop("planned", 0, 0)),
+                                shard(3, hop("skipped", 0, 0), hop("skipped", 0, 0)),
+                                shard(4, hop("skipped", 0, 0), hop("skipped", 0, 0))));
+        assertThat(written.toString(StandardCharsets.UTF_8)).contains("shard 2", "3 of 4");
+    }
+
+    @Test
     void bytesAndPointsTellHowFarAHopIs() {
         assertThat(HopBars.fraction(hop("streaming", 30, 120))).isEqualTo(0.25);
         assertThat(HopBars.fraction(hop("streaming", 30, 0))).isZero();

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 
 /**
  * Whose copies of a shard are compared. Shards may move or be dropped while thousands are checked:
- * a node that has given its copy up since the check began is left out. For one thread.
+ * a node that has given its copy up since the check began is left out. Any thread.
  */
 final class CheckedOwners {
     private final Supplier<ClusterImage> newest;
     private final boolean withFilling;
-    private ClusterImage current;
+    private volatile ClusterImage current;
 
     /**
      * @param withFilling whether an owner counts whose copy is still to be made by a move
@@ -41,15 +41,14 @@ final class CheckedOwners {
     }
 
     /**
-     * Asks for the newest image, since an owner has refused; whether one of them is none any more.
+     * Asks for the newest image, since an owner has refused; whether one of those is none any more.
      */
-    boolean haveChanged(ShardPlace place) {
-        List<NodeId> before = of(place);
+    boolean haveChanged(ShardPlace place, List<NodeId> asked) {
         refresh();
-        return of(place).size() < before.size();
+        return of(place).size() < asked.size();
     }
 
-    void refresh() {
+    synchronized void refresh() {
         current = newest.get();
     }
 }

@@ -1,11 +1,13 @@
 package io.annealdb.cli.check;
 
+import com.google.common.collect.Maps;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.HopDifferenceProto;
 import io.annealdb.proto.SeriesDifferenceProto;
 import io.annealdb.repair.check.ReplicaCheck;
@@ -22,9 +24,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Compares the replicas of shards, changing nothing. While a shard is written to, its owners differ
@@ -38,7 +40,7 @@ public final class ClusterCheck {
     private final ClusterImage image;
     private final CheckedOwners owners;
     private final long listPointsMax;
-    private final Map<ShardId, ShardListing> listings = new HashMap<>();
+    private final Map<ShardId, ShardListing> listings = new ConcurrentHashMap<>();
     private final ReplicaCheck replicas = new ReplicaCheck(this::compare);
 
     private ClusterCheck(
@@ -122,14 +124,13 @@ public final class ClusterCheck {
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
         OwnerRoots roots = roots(places);
-        List<ShardCheck> checks = new ArrayList<>();
+        List<ShardCheck> checks = SmallShards.map(places, roots, place -> check(place, roots));
         List<ShardPlace> moving = new ArrayList<>();
-        places.forEach(place -> checks.add(check(place, roots)));
         List<ShardPlace> different = different(places, checks);
         if (!different.isEmpty()) {
             OwnerRoots again = roots(different);
             different.stream()
-                    .filter(place -> !again.of(id(place)).equals(roots.of(id(place))))
+                    .filter(place -> !content(again, place).equals(content(roots, place)))
                     .forEach(moving::add);
         }
         if (!moving.isEmpty()) {
@@ -143,16 +144,21 @@ public final class ClusterCheck {
         return checks;
     }
 
+    /** Without the size of copies, which a flush changes, and the first look at a lost one. */
+    private static Map<NodeId, ShardRoot> content(OwnerRoots roots, ShardPlace place) {
+        return Map.copyOf(Maps.transformValues(roots.of(id(place)), OwnerRoot::root));
+    }
+
     /** What differs at this moment, with the points: those under way are told by their names. */
     private List<StandingDifference> look(List<ShardPlace> places) {
         ClusterCheck look = listingAnew();
         OwnerRoots roots = roots(places);
-        List<StandingDifference> seen = new ArrayList<>();
-        for (ShardPlace place : places) {
-            ShardCheck check = look.check(place, roots);
-            seen.add(new StandingDifference(check, look.listing(id(place)).byPair()));
-        }
-        return seen;
+        return SmallShards.map(
+                places,
+                roots,
+                place ->
+                        new StandingDifference(
+                                look.check(place, roots), look.listing(id(place)).byPair()));
     }
 
     private static List<ShardPlace> different(List<ShardPlace> places, List<ShardCheck> checks) {
@@ -166,10 +172,11 @@ public final class ClusterCheck {
     }
 
     private ShardCheck check(ShardPlace place, OwnerRoots roots) {
+        List<NodeId> asked = owners.of(place);
         try {
-            return replicas.check(id(place), owners.of(place), roots.of(id(place)));
+            return replicas.check(id(place), asked, roots.of(id(place)));
         } catch (StatusRuntimeException e) {
-            if (owners.haveChanged(place)) {
+            if (owners.haveChanged(place, asked)) {
                 return check(place, roots);
             }
             throw e;

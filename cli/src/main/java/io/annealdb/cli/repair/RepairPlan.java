@@ -6,6 +6,7 @@ import io.annealdb.cli.check.OwnerVersions;
 import io.annealdb.cli.check.PointPage;
 import io.annealdb.cli.check.PointPages;
 import io.annealdb.cli.check.ShardListing;
+import io.annealdb.cli.check.SmallShards;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.connect.NodeNames;
 import io.annealdb.cli.context.CommandFailure;
@@ -74,17 +75,29 @@ public final class RepairPlan {
         OwnerRoots roots = OwnerRoots.gather(connection, image, places);
         PlanDigest digest = new PlanDigest(places, roots, wanted);
         ClusterCheck listing = ClusterCheck.beforeRepair(connection, image, pointsMax);
-        List<ShardCheck> checks = listing.check(places);
-        List<RepairReport.Shard> shards = new ArrayList<>();
-        Duration latest = Duration.ZERO;
-        for (int at = 0; at < places.size(); at++) {
-            ShardPlace place = places.get(at);
-            Map<NodeId, OwnerRoot> living = roots.of(place.shard().id());
-            shards.add(shard(place, checks.get(at), living, digest.start(place), listing));
-            if (!checks.get(at).equal()) {
-                latest = latest.plus(bound(living));
-            }
-        }
+        Map<ShardId, ShardCheck> checks = new HashMap<>();
+        listing.check(places).forEach(check -> checks.put(check.shard(), check));
+        List<RepairReport.Shard> shards =
+                SmallShards.map(
+                        places,
+                        roots,
+                        place -> {
+                            ShardId id = place.shard().id();
+                            return shard(
+                                    place,
+                                    checks.get(id),
+                                    roots.of(id),
+                                    digest.start(place),
+                                    listing);
+                        });
+        List<ConvergenceBound> rings =
+                checks.values().stream()
+                        .filter(check -> !check.equal())
+                        .map(check -> roots.of(check.shard()))
+                        .filter(living -> !living.isEmpty())
+                        .map(this::bound)
+                        .toList();
+        Duration latest = ConvergenceBound.latestOfAll(rings);
         return RepairReport.ofPlan(shards, digest.hash(), Json.timeOf(now.plus(latest)));
     }
 
@@ -193,11 +206,8 @@ public final class RepairPlan {
                 .toList();
     }
 
-    private Duration bound(Map<NodeId, OwnerRoot> living) {
-        if (living.isEmpty()) {
-            return Duration.ZERO;
-        }
+    private ConvergenceBound bound(Map<NodeId, OwnerRoot> living) {
         long bytes = living.values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
-        return ConvergenceBound.ofRing(living.size(), bytes, rate, HOP_TIMEOUT).latest();
+        return ConvergenceBound.ofRing(living.size(), bytes, rate, HOP_TIMEOUT);
     }
 }

@@ -62,17 +62,19 @@ class CheckedOwnersTest {
                 image(owner(STAYS, OwnerStateProto.SERVING), owner(COMES, OwnerStateProto.SERVING));
         CheckedOwners owners = new CheckedOwners(moving, () -> moved, false);
 
-        assertThat(owners.haveChanged(place)).isTrue();
+        assertThat(owners.haveChanged(place, owners.of(place))).isTrue();
 
         assertThat(owners.of(place)).containsExactly(STAYS);
-        assertThat(owners.haveChanged(place)).as("another refusal is a failure").isFalse();
+        assertThat(owners.haveChanged(place, owners.of(place)))
+                .as("another refusal is a failure")
+                .isFalse();
     }
 
     @Test
     void aShardThatWasDroppedMeanwhileHasNoOwners() {
         CheckedOwners owners = new CheckedOwners(moving, () -> ClusterImage.EMPTY, false);
 
-        assertThat(owners.haveChanged(place)).isTrue();
+        assertThat(owners.haveChanged(place, owners.of(place))).isTrue();
 
         assertThat(owners.of(place)).isEmpty();
     }

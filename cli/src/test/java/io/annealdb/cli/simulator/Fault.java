@@ -91,6 +91,10 @@ enum Fault {
     OWNER_RESET,
     /** A shard is copied or moved to another node, or taken from one. */
     OWNERS_CHANGED,
+    /** All shards of a node are moved by one job, which may be cancelled on its way. */
+    NODE_DRAINED,
+    /** One job goes over all shards, the rings of a batch in step. */
+    DATABASE_REPAIRED,
     /** A dead node is removed with its loss. */
     NODE_REMOVED,
     /** A node that came back without meta exchanges a shard with a living owner. */

@@ -43,7 +43,7 @@ final class OwnersChange implements Strike {
                         });
     }
 
-    private static void carryOn(long job, Storm storm) {
+    static void carryOn(long job, Storm storm) {
         boolean waits =
                 storm.cluster.image().repair(job).filter(each -> !each.state().ended()).isPresent();
         if (waits && storm.cluster.repair.busy()) {

@@ -54,7 +54,7 @@ final class RingWatch {
                         && place.database().name().equals(SimulatedCluster.DATABASE)
                         && !cluster.lostShards.contains(shard())
                         && place.shard().ownerNodes().stream().noneMatch(cluster.emptied::contains);
-        if (!undisturbed || !job.shards().stream().allMatch(ShardRepair::certified)) {
+        if (!undisturbed || job.shard(shard()).filter(ShardRepair::certified).isEmpty()) {
             return;
         }
         for (SimulatedNode owner : cluster.owners(place)) {

@@ -44,6 +44,9 @@ final class Storm {
     /** For {@link FailingFsyncs}, which comes upon some stories. */
     final Chance fsyncs;
 
+    /** For {@link DatabaseRepaired} and {@link NodeDrained}, which come upon some stories. */
+    final Chance batches;
+
     private final boolean damagesFiles;
 
     /** For {@link Strike#SELDOM}: a new kind of these leaves most stories what they are. */
@@ -67,6 +70,7 @@ final class Storm {
         this.operators = new Chance(Long.reverse(~world.seed));
         this.damage = new Chance(Long.rotateLeft(~world.seed, Integer.SIZE));
         this.fsyncs = new Chance(Long.rotateLeft(world.seed, Short.SIZE));
+        this.batches = new Chance(Long.rotateLeft(world.seed, Byte.SIZE));
         this.damagesFiles = damage.in(0.3);
         this.reader = new Reader(cluster);
         this.plot = plot;
@@ -108,6 +112,7 @@ final class Storm {
                     () -> strike(new Exhausted(), exhaustion));
         }
         strikeMeta(length);
+        startJobsOfManyShards(length);
         if (plot != Plot.GENTLE && damage.in(0.4)) {
             strikeLater(new DamagedHints(), damage);
         }
@@ -149,6 +154,16 @@ final class Storm {
             soon(
                     Duration.ofNanos(operators.between(0, length.toNanos() - 1)),
                     () -> strike(strike, operators));
+        }
+    }
+
+    private void startJobsOfManyShards(Duration length) {
+        for (Strike strike : List.of(new DatabaseRepaired(), new NodeDrained())) {
+            if (plot != Plot.GENTLE && batches.in(0.3)) {
+                soon(
+                        Duration.ofNanos(batches.between(0, length.toNanos() - 1)),
+                        () -> strike(strike, batches));
+            }
         }
     }
 

@@ -124,7 +124,8 @@ public final class ClusterCheck {
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
         OwnerRoots roots = roots(places);
-        List<ShardCheck> checks = SmallShards.map(places, roots, place -> check(place, roots));
+        List<ShardCheck> checks =
+                new ArrayList<>(SmallShards.map(places, roots, place -> check(place, roots)));
         List<ShardPlace> moving = new ArrayList<>();
         List<ShardPlace> different = different(places, checks);
         if (!different.isEmpty()) {

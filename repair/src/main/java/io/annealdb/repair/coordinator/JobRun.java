@@ -1,6 +1,7 @@
 package io.annealdb.repair.coordinator;
 
 import io.annealdb.points.ShardId;
+import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.RepairJob;
@@ -167,13 +168,25 @@ public final class JobRun {
                     answers.put(repair, answer);
                 }
                 tools.promise().looked(repair.shard(), all, answer);
-                if (Batching.isSmall(answer.bytesMax(), job.order().rate())) {
+                if (fitsIntoBatch(job, repair, answer)) {
                     small.add(repair.shard());
                 }
             }
         }
         tools.equalShards().end(job, answers, tools.gatherer().bytes());
         return true;
+    }
+
+    /**
+     * Not under a plan: a batch commits its hops together, and the next leader would take what they
+     * have sent for a change since the plan was made.
+     */
+    private static boolean fitsIntoBatch(RepairJob job, ShardRepair repair, Gathering copies) {
+        boolean sizeIsKnown =
+                copies.absent().isEmpty() || !copies.with(ReplicaHealth.WHOLE).isEmpty();
+        return repair.plannedRoots() == 0
+                && sizeIsKnown
+                && Batching.isSmall(copies.bytesMax(), job.order().rate());
     }
 
     private void finish(RepairJob job) throws JournalUnavailableException {

@@ -47,6 +47,7 @@ final class RingBatch {
         rings.forEach(ShardRing::followOwners);
         Stage stage = Collections.min(Each.map(rings, ShardRing::stage));
         List<ShardRing> due = Each.filter(rings, ring -> ring.stage() == stage);
+        boolean anyBegun = rings.stream().anyMatch(ShardRing::begun);
         switch (stage) {
             case ENDED -> {}
             case NOTIFIED -> due.forEach(ShardRing::endAsConcluded);
@@ -55,12 +56,12 @@ final class RingBatch {
             case PLANNING -> plan(job, due);
             case GATHERING -> {
                 roots.gather(job, due);
-                due.forEach(ShardRing::begin);
+                due.forEach(ring -> ring.begin(anyBegun));
             }
             case READING, RESETTING, HOPPING -> work(job, due);
             case CLOSING -> {
                 roots.gatherClosedCells(job, due);
-                due.forEach(ShardRing::close);
+                due.forEach(ring -> ring.close(anyBegun));
             }
         }
         Duration pause = Collections.max(Each.map(rings, ShardRing::takePause));
@@ -91,15 +92,11 @@ final class RingBatch {
      */
     private void work(RepairJob job, List<ShardRing> due) throws InterruptedException {
         long rate = job.order().rate();
-        List<ShardRing> small = new ArrayList<>();
-        List<ShardRing> large = new ArrayList<>(); // alone in the batch, or grown since the look
-        due.forEach(
-                ring -> (Batching.isSmall(ring.last().bytesMax(), rate) ? small : large).add(ring));
-        boolean goOn = tools.calls().forEach(small, ring -> ring.work(job));
-        for (ShardRing ring : large) {
-            goOn = goOn && ring.work(job);
-        }
-        if (!goOn) {
+        List<ShardRing> small =
+                Each.filter(due, ring -> Batching.isSmall(ring.last().bytesMax(), rate));
+        // A large one is alone in its batch, or has grown since the job's first look.
+        List<ShardRing> now = small.isEmpty() ? due.subList(0, 1) : small;
+        if (!tools.calls().forEach(now, ring -> ring.work(job))) {
             rings.forEach(ShardRing::gatherBeforeWork);
         }
     }

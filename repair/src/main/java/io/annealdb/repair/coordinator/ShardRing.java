@@ -151,14 +151,23 @@ final class ShardRing {
         steppingBack = false;
     }
 
-    /** After the roots of GATHERING. */
-    void begin() {
+    /** Whether something may have been sent already. */
+    boolean begun() {
+        return record.begun();
+    }
+
+    /**
+     * After the roots of GATHERING.
+     *
+     * @param anyBegun of the rings of its batch, which wait together
+     */
+    void begin(boolean anyBegun) {
         List<NodeId> needed = last().absentForMove();
         if (!record.isAsPlanned(last())) {
             giveUp(
                     "the digests have changed since the plan was made, and nothing was sent; run"
                             + " --dry-run again");
-        } else if (waitsForOwners()) {
+        } else if (waitsForOwners(anyBegun)) {
             stage = Stage.GATHERING;
         } else if (!needed.isEmpty()) {
             record.noteAbsent(last().absent());
@@ -174,8 +183,8 @@ final class ShardRing {
         }
     }
 
-    private boolean waitsForOwners() {
-        boolean waits = tools.awaited().mayComeBack(last(), record.begun());
+    private boolean waitsForOwners(boolean anyBegun) {
+        boolean waits = tools.awaited().mayComeBack(last(), anyBegun);
         if (waits) {
             retries.awaitOwner();
         }
@@ -325,11 +334,11 @@ final class ShardRing {
         }
     }
 
-    /** After the roots of CLOSING. */
-    void close() {
+    /** After the roots of CLOSING; as {@link #begin}. */
+    void close(boolean anyBegun) {
         Gathering gathering = last();
         record.noteAbsent(gathering.absent());
-        if (waitsForOwners()) {
+        if (waitsForOwners(anyBegun)) {
             return;
         }
         // One that has come back is no source before it is known how it stands (rules.md R5).

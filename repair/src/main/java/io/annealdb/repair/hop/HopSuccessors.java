@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.ShardReplica;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 
@@ -20,8 +22,11 @@ import java.util.function.BiPredicate;
  * are answered one after another.
  */
 public final class HopSuccessors implements Closeable {
-    /** Each holds a snapshot, and no source says when it has asked its last question. */
-    static final int OPEN_MAX = 128;
+    /**
+     * Of one repair, or of checks and exchanges without a job: each holds a snapshot, and no source
+     * says when it has asked its last question.
+     */
+    static final int OPEN_MAX = 64;
 
     private record Asked(NodeId source, String repairId, ShardId shard) {}
 
@@ -56,9 +61,7 @@ public final class HopSuccessors implements Closeable {
             mine = open.computeIfAbsent(asked, a -> new Open(new HopSuccessor(replica)));
             mine.lastAskedMillis = clock.millis();
             mine.answering++;
-            if (open.size() > OPEN_MAX) {
-                closeIf((other, each) -> open.size() > OPEN_MAX);
-            }
+            closeBeyondMax(repairId);
         }
         try {
             synchronized (mine) {
@@ -69,6 +72,12 @@ public final class HopSuccessors implements Closeable {
                 mine.answering--;
             }
         }
+    }
+
+    private void closeBeyondMax(String repairId) {
+        List<Asked> same = Each.filter(open.keySet(), asked -> asked.repairId().equals(repairId));
+        List<Asked> eldest = same.subList(0, Math.max(0, same.size() - OPEN_MAX));
+        closeIf((asked, each) -> eldest.contains(asked));
     }
 
     /** Closes what has been idle too long; to be called now and then. */

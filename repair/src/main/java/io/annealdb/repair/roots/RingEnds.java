@@ -47,6 +47,7 @@ public final class RingEnds {
     private final Owners owners;
     private final Map<ShardId, Set<NodeId>> fences = new HashMap<>();
     private final Set<NodeId> unnotified = new TreeSet<>();
+    private final SingleCalls singly = new SingleCalls();
 
     public RingEnds(String repairId, Owners owners) {
         this.repairId = repairId;
@@ -88,14 +89,33 @@ public final class RingEnds {
         notices.forEach((notice, shards) -> sent.put(notice, send(notice, shards)));
         sent.forEach(
                 (notice, answer) -> {
-                    if (!isNotified(notice.owner(), answer) && notice.whole()) {
-                        notices.get(notice)
-                                .keySet()
-                                .forEach(shard -> unconfirmed.get(shard).add(notice.owner()));
+                    Set<ShardId> left = unconfirmed(notice, notices.get(notice), answer);
+                    if (notice.whole()) {
+                        left.forEach(shard -> unconfirmed.get(shard).add(notice.owner()));
                     }
                 });
         lift(rings.keySet());
         return unconfirmed;
+    }
+
+    private Set<ShardId> unconfirmed(
+            Notice notice, SortedMap<ShardId, Integer> losses, PendingAnswer<Void> answer) {
+        if (isNotified(notice.owner(), answer)) {
+            singly.answered(notice.owner());
+            return Set.of();
+        }
+        Set<ShardId> left = new TreeSet<>(losses.keySet());
+        singly.repeat(
+                notice.owner(),
+                losses.keySet(),
+                shard ->
+                        isNotified(
+                                        notice.owner(),
+                                        send(
+                                                notice,
+                                                new TreeMap<>(Map.of(shard, losses.get(shard)))))
+                                && left.remove(shard));
+        return left;
     }
 
     /** The job goes on no more, at least for now. */

@@ -32,6 +32,7 @@ public final class RootGatherer {
     private final RingEnds ends;
     private final Sleeper sleeper;
     private final Duration pause;
+    private final SingleCalls singly = new SingleCalls();
     private long bytes;
 
     /** Those that did not answer after the pause, and have not since. */
@@ -59,31 +60,35 @@ public final class RootGatherer {
         return gatherings(order, answers(order));
     }
 
-    /**
-     * The same, where an owner's silence ends the repair of a shard. One copy that it cannot answer
-     * for fails the whole call, so an owner that has failed is asked for each shard alone.
-     */
+    /** The same, where an owner's silence ends the repair of a shard: see {@link SingleCalls}. */
     public Map<ShardId, Gathering> gatherForRings(GatherOrder order) throws InterruptedException {
         Map<NodeId, OwnerRoots> answers = answers(order);
+        answers.keySet().forEach(singly::answered);
         order.questions()
                 .forEach(
-                        (owner, question) -> {
-                            if (question.shards().size() > 1) {
+                        (owner, question) ->
                                 answers.computeIfAbsent(
-                                        owner, silent -> askSingly(silent, question));
-                            }
-                        });
+                                        owner, failed -> askSingly(failed, question)));
         return gatherings(order, answers);
     }
 
     private OwnerRoots askSingly(NodeId owner, RootsQuestion all) {
         Map<ShardId, OwnerRoot> roots = new HashMap<>();
-        for (RootsQuestion.Asked shard : all.shards()) {
-            RootsQuestion one =
-                    new RootsQuestion(
-                            List.of(shard), all.at(), all.repairId(), all.withSettledCells());
-            ask(Map.of(owner, one)).values().forEach(answer -> roots.putAll(answer.byShard()));
-        }
+        singly.repeat(
+                owner,
+                all.shards(),
+                shard -> {
+                    RootsQuestion one =
+                            new RootsQuestion(
+                                    List.of(shard),
+                                    all.at(),
+                                    all.repairId(),
+                                    all.withSettledCells());
+                    ask(Map.of(owner, one))
+                            .values()
+                            .forEach(answer -> roots.putAll(answer.byShard()));
+                    return roots.containsKey(shard.shard());
+                });
         return new OwnerRoots(roots, 0);
     }
 

@@ -126,6 +126,62 @@ class RingBatchTest {
     }
 
     @Test
+    void aShardWhoseEndIsRefusedLeavesNoOtherFenced() {
+        TestCluster cluster = differing(5, 2);
+        cluster.unendable.add(new ShardId(9));
+
+        repair(cluster);
+
+        assertThat(cluster.ended.stream().flatMap(message -> message.shards().keySet().stream()))
+                .extracting(ShardId::value)
+                .containsExactlyInAnyOrder(7L, 7L, 8L, 8L, 10L, 10L, 11L, 11L);
+    }
+
+    @Test
+    void anOwnerThatIsAwayIsNotAskedShardByShard() {
+        List<Integer> calls = new ArrayList<>();
+        for (int shards : List.of(1, 32)) {
+            TestCluster cluster = differing(shards, 3);
+            cluster.kill(3);
+            repair(cluster);
+            calls.add(cluster.rootCalls);
+        }
+
+        assertThat(calls.get(1)).isEqualTo(calls.get(0) + 2);
+    }
+
+    @Test
+    void ringsThatHaveSentNothingWaitAsLongAsTheOthers() {
+        TestCluster cluster = differing(10, 2);
+        cluster.coming = Set.of(new NodeId(2));
+        cluster.beforeHop(3, () -> cluster.kill(2));
+        cluster.whileWaiting =
+                () -> {
+                    if (waited(cluster).toSeconds() > 30) {
+                        cluster.revive(2);
+                    }
+                };
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+    }
+
+    @Test
+    void shardsWhoseSizeIsNotKnownGoAlone() throws Exception {
+        TestCluster cluster = differing(2, 2);
+        List<Long> hops = shardsOfHops(cluster);
+        List.of(1, 2).forEach(cluster::kill);
+        cluster.startJob(1, false);
+        JobRun run = cluster.coordinator().begin(1);
+        run.step(); // it begins
+        run.step(); // its look at all shards
+        List.of(1, 2).forEach(cluster::revive);
+
+        while (run.step()) {}
+
+        assertThat(hops).containsExactly(7L, 7L, 8L, 8L);
+    }
+
+    @Test
     void aShardThatIsDroppedLeavesTheBatch() {
         TestCluster cluster = differing(3, 2);
         cluster.beforeHop(2, cluster::drop);

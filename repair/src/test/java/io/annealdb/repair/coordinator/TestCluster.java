@@ -109,6 +109,9 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     /** Shards for which the second owner fails whenever it is asked for roots. */
     final Set<ShardId> unanswerable = new HashSet<>();
 
+    /** Shards for which an owner refuses a whole message that rings have ended. */
+    final Set<ShardId> unendable = new HashSet<>();
+
     final List<List<ShardCertificate>> commits = new ArrayList<>();
     final List<ShardId> standing = new ArrayList<>();
     Instant now = T0;
@@ -446,7 +449,8 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
 
     private void ringEnded(NodeId owner, RingEnded message) throws OwnerUnavailableException {
         checkAlive(owner);
-        if (deaf.contains(owner)) {
+        if (deaf.contains(owner)
+                || message.shards().keySet().stream().anyMatch(unendable::contains)) {
             throw new OwnerUnavailableException(owner, "no answer", null);
         }
         ended.add(message);

@@ -111,12 +111,13 @@ class HopSuccessorsTest {
 
     @Test
     void aCheckOfManyShardsLeavesABoundedNumberOfSnapshots() throws IOException {
+        compare(); // of a job, whose hop may go on for long
         byte[] compare =
                 QuestionCodec.encode(
                         new Question.Compare(1, ShardRoot.EMPTY, false, SettledCells.NONE));
         for (int shard = 1; shard < HopSuccessors.OPEN_MAX + 10; shard++) {
             successors.answer(SOURCE, "", new ShardId(shard), replica, compare);
         }
-        assertThat(replica.openSnapshots()).isEqualTo(HopSuccessors.OPEN_MAX);
+        assertThat(replica.openSnapshots()).isEqualTo(HopSuccessors.OPEN_MAX + 1);
     }
 }

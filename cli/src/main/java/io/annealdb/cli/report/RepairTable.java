@@ -4,6 +4,7 @@ import io.annealdb.cli.terminal.Style;
 import io.annealdb.cli.terminal.Table;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
+import io.annealdb.points.Each;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,10 +13,19 @@ import java.util.Map;
 
 /** The report of a repair, for people: a line for each hop, and the sums. */
 public final class RepairTable {
+    /** Of more shards that have not begun only the number is shown: a drain has thousands. */
+    private static final int WAITING_LISTED_MAX = 20;
+
     private RepairTable() {}
 
     public static void print(RepairReport report, Terminal terminal) {
-        Table hops = hops(report);
+        List<RepairReport.Shard> listed = Each.filter(report.shards(), shard -> !wasEqual(shard));
+        int waiting = report.id() == null ? 0 : Each.count(listed, RepairTable::waits);
+        Table hops =
+                hops(
+                        waiting > WAITING_LISTED_MAX
+                                ? Each.filter(listed, shard -> !waits(shard))
+                                : listed);
         if (!hops.isEmpty()) {
             hops.print(terminal);
             terminal.print("");
@@ -25,6 +35,9 @@ public final class RepairTable {
                 PointTable.print(
                         shard.id(), new PointList(shard.points(), shard.pointsPage()), terminal);
             }
+        }
+        if (waiting > WAITING_LISTED_MAX) {
+            terminal.print(Units.count(waiting, "shard") + " have not begun; -o json lists them");
         }
         notes(report).forEach(line -> terminal.print(terminal.styled(Style.WARN, line)));
         bound(report, terminal);
@@ -95,8 +108,7 @@ public final class RepairTable {
         return lines;
     }
 
-    /** The hops of rings that had to be gone; of shards that were equal before there are none. */
-    private static Table hops(RepairReport report) {
+    private static Table hops(List<RepairReport.Shard> shards) {
         Table table =
                 new Table()
                         .numbers("SHARD")
@@ -113,10 +125,9 @@ public final class RepairTable {
                         .numbers("TRIPS")
                         .numbers("TIME")
                         .words("NOTE");
-        for (RepairReport.Shard shard : report.shards()) {
+        for (RepairReport.Shard shard : shards) {
             boolean first = true;
-            List<RepairReport.Hop> hops = wasEqual(shard) ? List.of() : shard.hops();
-            for (RepairReport.Hop hop : hops) {
+            for (RepairReport.Hop hop : shard.hops()) {
                 String note = hop.note() == null ? "" : hop.note();
                 table.row(
                         first ? shard.id() : "",
@@ -137,6 +148,10 @@ public final class RepairTable {
             }
         }
         return table;
+    }
+
+    private static boolean waits(RepairReport.Shard shard) {
+        return shard.hops().stream().allMatch(hop -> hop.state().equals("planned") && !hop.ran());
     }
 
     private static boolean wasEqual(RepairReport.Shard shard) {

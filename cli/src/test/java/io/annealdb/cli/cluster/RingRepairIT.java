@@ -7,6 +7,7 @@ import io.annealdb.cli.command.CommandLineRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +65,26 @@ class RingRepairIT {
         CommandLineRun again = cluster.repair("diverged", "--wait");
         assertThat(again.exitCode()).as(again.toString()).isZero();
         assertThat(again.json().get("totals").get("hops").asInt()).as("hops that ran").isZero();
+    }
+
+    @Test
+    @Tag("long") // two looks, a write timeout apart
+    void aDifferenceIsFoundInAShardThatIsWrittenToMeanwhile() throws Exception {
+        Ledger ledger = new Ledger();
+        cluster.query(1, "", "CREATE DATABASE busy");
+        ledger.write(cluster, 1, "busy", "all", 0, 100);
+        cluster.kill("data-3");
+        ledger.write(cluster, 1, "busy", "quorum", 100, 150);
+        cluster.startNode("data-3");
+
+        FutureTask<CommandLineRun> check =
+                new FutureTask<>(() -> cluster.run("check", "--db", "busy"));
+        new Thread(check).start();
+        for (int next = 150; !check.isDone(); next++) {
+            ledger.write(cluster, 1, "busy", "quorum", next, next + 1);
+        }
+
+        assertThat(check.get().exitCode()).as(check.get().toString()).isEqualTo(3);
     }
 
     /** Points and bytes of payload, hop by hop. */

@@ -18,8 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Drives repair jobs, at the meta leader. Synchronous: it waits in the calls that were passed in
- * and nowhere else. Jobs may be driven by several threads, each by one.
+ * Drives repair jobs, at the meta leader. Synchronous: it waits in the calls that were passed in,
+ * and for those of them that the executor makes. Jobs may be driven by several threads, each by
+ * one.
  */
 public final class RepairCoordinator {
     private final Owners owners;

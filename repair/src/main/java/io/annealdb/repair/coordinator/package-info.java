@@ -3,9 +3,11 @@
  * goes on where an earlier leader left off.
  *
  * <pre>
- *   {@link RepairCoordinator} ─▶ {@link JobRun}, a job ─▶ ShardRing, a shard ─┬─▶ KnownCopies ─▶ {@code roots}: what its owners hold
- *                                                             ├─▶ RingPlan, the hops ─▶ HopRunner ─▶ {@code owner}: their sources
- *                                                             └─▶ RingRecord ─▶ {@code job}: its journal, after each hop
+ *   {@link RepairCoordinator} ─▶ {@link JobRun}, a job ─▶ RingBatch, shards in step ─┬─▶ BatchRoots ─▶ {@code roots}: what owners hold
+ *                                          │                        └─▶ {@code job}: the journal, after each step
+ *                                          ▼
+ *                                  ShardRing, a shard ─┬─▶ KnownCopies, RingPlan, RingRecord: what it knows
+ *                                                      └─▶ OwnerWork ─▶ HopRunner ─▶ {@code owner}: the sources
  * </pre>
  *
  * Read ShardRing first; it has the picture of a shard's repair.

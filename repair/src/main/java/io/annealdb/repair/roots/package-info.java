@@ -6,7 +6,7 @@
  *                      │ sets fences          ├─▶ {@link FilledOwners}: who holds all that was stored
  *                      ▼                      ├─▶ {@link PlannedRoots}: is all still as a plan found it?
  *                   {@link RingEnds}                  └─▶ {@link Certifier} ─▶ {@link Certification}, if all are equal
- *                     takes them down, and says to each owner how the ring ended
+ *                     takes them down, and says to each owner how the ring ended: a {@link RingEnd}
  * </pre>
  *
  * Read {@link Gathering} first.

@@ -255,6 +255,12 @@ final class FakeShard implements ShardSource, ShardContent {
         return keys;
     }
 
+    /** In one pass: counting by its short pages takes minutes for thousands of series. */
+    @Override
+    public boolean hasAtMost(SeriesPredicate where, int max) {
+        return series(where).size() <= max;
+    }
+
     /** Pages are kept short too. */
     @Override
     public Page<SeriesKey> series(SeriesPredicate where, Page.Wanted<SeriesKey> wanted) {

@@ -2,6 +2,7 @@ package io.annealdb.image;
 
 import io.annealdb.image.account.AccountCodec;
 import io.annealdb.image.account.UserInfo;
+import io.annealdb.image.repair.AcceptedLoss;
 import io.annealdb.image.repair.CertificateCodec;
 import io.annealdb.image.repair.JobChanges;
 import io.annealdb.points.NodeId;
@@ -10,6 +11,7 @@ import io.annealdb.points.TimeRange;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.HashKey;
 import io.annealdb.points.keyed.KeyedList;
+import io.annealdb.proto.AcceptedLossProto;
 import io.annealdb.proto.ContinuousQueryProto;
 import io.annealdb.proto.DatabaseProto;
 import io.annealdb.proto.HeldProto;
@@ -37,7 +39,7 @@ import java.util.TreeMap;
  *
  * <pre>
  *   earlier, later image ─▶ {@link FieldChanges}   nodes, counters: whatever is short
- *                       ├─▶ {@link LongList}       databases, continuous queries, users
+ *                       ├─▶ {@link LongList}       databases, continuous queries, users, accepted losses
  *                       ├─▶ {@link GroupChanges}   shard groups, shards
  *                       └─▶ {@link JobChanges}, certificates, what nodes have held
  * </pre>
@@ -65,8 +67,15 @@ final class ImageChangeCodec {
                     AccountCodec::encode,
                     AccountCodec::decode);
 
+    private static final LongList<AcceptedLoss, AcceptedLossProto> LOSSES =
+            new LongList<>(
+                    ImageProto.ACCEPTED_LOSSES_FIELD_NUMBER,
+                    AcceptedLossProto.class,
+                    ImageCodec::encode,
+                    ImageCodec::decode);
+
     private static final Set<Integer> LONG_LISTS =
-            Set.of(DATABASES.number(), QUERIES.number(), USERS.number());
+            Set.of(DATABASES.number(), QUERIES.number(), USERS.number(), LOSSES.number());
 
     private ImageChangeCodec() {}
 
@@ -80,6 +89,7 @@ final class ImageChangeCodec {
         DATABASES.encode(older.databases(), newer.databases(), out);
         QUERIES.encode(older.continuousQueries(), newer.continuousQueries(), out);
         USERS.encode(older.users(), newer.users(), out);
+        LOSSES.encode(older.acceptedLosses(), newer.acceptedLosses(), out);
         encodeGroups(older, newer, out);
         encodeHeld(older, newer, out);
         newer.certificatesByShard()
@@ -234,6 +244,7 @@ final class ImageChangeCodec {
                 ImageCodec.draft(FieldChanges.apply(fields(older, drops), change, LONG_LISTS));
         draft.continuousQueries = QUERIES.apply(older.continuousQueries(), change);
         draft.users = USERS.apply(older.users(), change);
+        draft.acceptedLosses = LOSSES.apply(older.acceptedLosses(), change);
         if (!drops) {
             draft.dropped = older.droppedShards();
         }

@@ -72,14 +72,8 @@ final class ImageCodec {
                                                 .setOperatorAddress(node.operatorAddress())
                                                 .setRaftAddress(node.raftAddress())));
         image.removedNodes().forEach(node -> out.addRemovedNodes(encode(node)));
-        image.acceptedLosses()
-                .forEach(
-                        loss ->
-                                out.addAcceptedLosses(
-                                        AcceptedLossProto.newBuilder()
-                                                .setShardId(loss.shard().value())
-                                                .setAt(loss.at())));
         if (whole) {
+            image.acceptedLosses().forEach(loss -> out.addAcceptedLosses(encode(loss)));
             image.databases().forEach(database -> out.addDatabases(encode(database, true)));
             image.continuousQueries()
                     .forEach(query -> out.addContinuousQueries(ContinuousQueryCodec.encode(query)));
@@ -87,6 +81,17 @@ final class ImageCodec {
         }
         image.subscriptions().forEach(each -> out.addSubscriptions(SubscriptionCodec.encode(each)));
         return out.build();
+    }
+
+    static AcceptedLossProto encode(AcceptedLoss loss) {
+        return AcceptedLossProto.newBuilder()
+                .setShardId(loss.shard().value())
+                .setAt(loss.at())
+                .build();
+    }
+
+    static AcceptedLoss decode(AcceptedLossProto loss) {
+        return new AcceptedLoss(new ShardId(loss.getShardId()), loss.getAt());
     }
 
     static ImageProto withDropped(ImageProto light, ClusterImage image) {
@@ -120,12 +125,7 @@ final class ImageCodec {
                         proto.getDroppedList().stream().map(DroppedCodec::decode).toList());
         proto.getRepairsList().forEach(job -> draft.repairs.add(RepairCodec.decode(job)));
         draft.repairConfig = RepairCodec.decode(proto.getRepairConfig());
-        proto.getAcceptedLossesList()
-                .forEach(
-                        loss ->
-                                draft.acceptedLosses.add(
-                                        new AcceptedLoss(
-                                                new ShardId(loss.getShardId()), loss.getAt())));
+        proto.getAcceptedLossesList().forEach(loss -> draft.acceptedLosses.add(decode(loss)));
         draft.certificates =
                 KeyedList.of(
                         each -> each.shard().value(),

@@ -54,6 +54,7 @@ final class JobPromise {
     private final Duration hopTimeout;
     private final Map<ShardId, Ground> grounds = new HashMap<>();
     private boolean stated;
+    private Optional<String> reason = Optional.empty();
 
     JobPromise(long jobId, ShardOwners shards, JobJournal journal, Duration hopTimeout) {
         this.jobId = jobId;
@@ -93,29 +94,39 @@ final class JobPromise {
         }
     }
 
-    /** Once the roots of a shard are gathered again. */
-    void gathered(RepairJob job, ShardId shard, Gathering gathering)
-            throws JournalUnavailableException {
+    /** Once the roots of a shard are gathered again; {@link #restate} follows. */
+    void gathered(ShardId shard, Gathering gathering) {
         Ground now = ground(gathering.owners(), gathering);
         Ground before = grounds.put(shard, now);
         if (before == null) {
             return;
         }
         if (!before.owners().equals(now.owners())) {
-            promise(job, "the owners of shard " + shard + " changed");
+            noteReason("the owners of shard " + shard + " changed");
         } else if (!before.away().equals(now.away())) {
             // It holds for all their shards: else each of thousands would say it again.
             Set<NodeId> gone = less(now.away(), before.away());
             Set<NodeId> back = less(before.away(), now.away());
             grounds.replaceAll((other, ground) -> ground.with(gone, back));
-            promise(job, moved(before.away(), now.away()));
+            noteReason(moved(before.away(), now.away()));
         } else if (!before.broken().containsAll(now.broken())) {
-            promise(
-                    job,
+            noteReason(
                     names(less(now.broken(), before.broken()))
                             + " lost its copy of shard "
                             + shard
                             + ", or a part of it");
+        }
+    }
+
+    private void noteReason(String why) {
+        reason = reason.or(() -> Optional.of(why));
+    }
+
+    /** Promises anew if gatherings have shown a reason: once for a batch, and by the first. */
+    void restate(RepairJob job) throws JournalUnavailableException {
+        if (reason.isPresent()) {
+            promise(job, reason.get());
+            reason = Optional.empty();
         }
     }
 

@@ -84,6 +84,7 @@ final class RingBatch {
         for (ShardRing ring : due) {
             ring.plan(job);
         }
+        tools.promise().restate(job);
     }
 
     /**

@@ -203,7 +203,7 @@ final class ShardRing {
     /** After the roots of PLANNING. */
     void plan(RepairJob job) throws JournalUnavailableException {
         Gathering gathering = last();
-        tools.promise().gathered(job, shard, gathering);
+        tools.promise().gathered(shard, gathering);
         Optional<ShardCertificate> certificate = tools.shards().certificateOf(shard);
         standing = Standing.of(gathering, certificate);
         record.noteAbsent(gathering.absent());

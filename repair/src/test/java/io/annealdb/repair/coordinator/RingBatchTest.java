@@ -182,6 +182,15 @@ class RingBatchTest {
     }
 
     @Test
+    void aDiskThatIsLostIsOneReasonToPromiseAnew() {
+        TestCluster cluster = differing(10, 3);
+        cluster.beforeHop(35, () -> cluster.loseDisk(2));
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+        assertThat(cluster.promises).hasSize(2).last().asString().contains("data-2 lost its copy");
+    }
+
+    @Test
     void aShardThatIsDroppedLeavesTheBatch() {
         TestCluster cluster = differing(3, 2);
         cluster.beforeHop(2, cluster::drop);

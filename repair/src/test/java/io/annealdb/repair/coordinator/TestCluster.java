@@ -187,6 +187,11 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
         }
     }
 
+    /** A node loses its copies of all shards. */
+    void loseDisk(int node) {
+        copies.values().forEach(owners -> owners.get(new NodeId(node)).lose());
+    }
+
     void kill(int node) {
         dead.add(new NodeId(node));
     }

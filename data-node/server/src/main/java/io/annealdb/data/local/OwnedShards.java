@@ -314,8 +314,10 @@ public final class OwnedShards {
                     (isLost(image, place) ? lost : fresh).add(spec(place));
                 }
             }
-            engine.beginAsMissing(lost);
-            engine.begin(fresh);
+            if (!lost.isEmpty() || !fresh.isEmpty()) {
+                engine.beginAsMissing(lost);
+                engine.begin(fresh);
+            }
         } catch (IOException | RuntimeException e) {
             LOG.warn("New shards are made one by one: {}", e.toString());
         }

@@ -95,11 +95,15 @@ final class Admission {
                         .anyMatch(job -> job.name().equals(repairId) && job.order().acceptLoss());
         try {
             return mayAccept
-                    && images.linearizable().acceptedLosses().stream()
-                            .anyMatch(loss -> loss.shard().equals(shard));
+                    && (isAccepted(shard, images.image())
+                            || isAccepted(shard, images.linearizable()));
         } catch (MetaUnavailableException e) {
             return true;
         }
+    }
+
+    private static boolean isAccepted(ShardId shard, ClusterImage image) {
+        return image.acceptedLosses().stream().anyMatch(loss -> loss.shard().equals(shard));
     }
 
     /** Whether a job has ended; not one that the image does not know yet. */

@@ -37,6 +37,11 @@ public final class AntiEntropy {
     /** What is only heard, debts and lost copies, is noticed so soon. */
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    /** A step costs by all shards: so many of them make a rest one tick longer. */
+    private static final int SHARDS_A_TICK = 3_000;
+
+    private static final int TICKS_MAX = 5;
+
     private final ClusterWatch cluster;
     private final BackgroundJobs jobs;
     private final InstantSource clock;
@@ -66,7 +71,8 @@ public final class AntiEntropy {
     /**
      * Goes one step.
      *
-     * @return how long nothing else is to be done; at most a second
+     * @return how long nothing else is to be done; a second at most, or some among thousands of
+     *     shards
      * @throws JournalUnavailableException if this node leads no more
      */
     public Duration step() throws JournalUnavailableException {
@@ -84,7 +90,8 @@ public final class AntiEntropy {
             jobs.stop(stop.reason());
         } else if (step instanceof Step.Rest rest) {
             Duration left = Duration.between(now, rest.until());
-            return left.compareTo(TICK) < 0 ? left : TICK;
+            int ticks = Math.min(TICKS_MAX, 1 + facts.size() / SHARDS_A_TICK);
+            return ticks == 1 && left.compareTo(TICK) < 0 ? left : TICK.multipliedBy(ticks);
         }
         return Duration.ZERO;
     }

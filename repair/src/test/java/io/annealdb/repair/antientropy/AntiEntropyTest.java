@@ -43,6 +43,14 @@ class AntiEntropyTest {
     }
 
     @Test
+    void thousandsOfShardsAreGoneThroughLessOftenAndAllLookedAt() throws Exception {
+        LongStream.rangeClosed(1, 6_000).forEach(cluster::shard);
+        assertThat(work.step()).isEqualTo(Duration.ofSeconds(3));
+        pass(64);
+        assertThat(cluster.stood).hasSize(6_000);
+    }
+
+    @Test
     void allOwnersAreAskedBeforeAnyIsWaitedFor() throws Exception {
         cluster.shard(1);
         pass(61);

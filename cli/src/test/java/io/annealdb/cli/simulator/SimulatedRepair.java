@@ -470,7 +470,9 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
     }
 
     @Override
-    public void acceptLoss(ShardId shard) throws JournalUnavailableException {
-        propose(JobCommands.acceptLoss(shard));
+    public void acceptLoss(List<ShardId> shards) throws JournalUnavailableException {
+        for (MetaCommand.Builder command : JobCommands.acceptLoss(shards, leadersImage())) {
+            propose(command);
+        }
     }
 }

@@ -81,9 +81,16 @@ final class RingBatch {
     private void plan(RepairJob job, List<ShardRing> due)
             throws JournalUnavailableException, InterruptedException {
         roots.gatherSettled(job, due);
+        List<ShardId> lost = new ArrayList<>();
         for (ShardRing ring : due) {
-            ring.plan(job);
+            if (ring.assess(job)) {
+                lost.add(ring.shard());
+            }
         }
+        if (!lost.isEmpty()) {
+            tools.journal().acceptLoss(lost);
+        }
+        Each.filter(due, ring -> ring.stage() == Stage.PLANNING).forEach(ShardRing::plan);
         tools.promise().restate(job);
     }
 

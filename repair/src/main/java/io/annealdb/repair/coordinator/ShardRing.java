@@ -5,7 +5,6 @@ import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.coordinator.OwnerWork.Outcome;
 import io.annealdb.repair.job.HopPhase;
-import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardCertificate;
 import io.annealdb.repair.job.ShardRepair;
@@ -200,8 +199,13 @@ final class ShardRing {
         stage = recorded ? Stage.ENDED : Stage.GATHERING;
     }
 
-    /** After the roots of PLANNING. */
-    void plan(RepairJob job) throws JournalUnavailableException {
+    /**
+     * After the roots of PLANNING: whether a ring may begin. If so the stage stays, for {@link
+     * #plan}.
+     *
+     * @return whether a loss has to be accepted before that
+     */
+    boolean assess(RepairJob job) {
         Gathering gathering = last();
         tools.promise().gathered(shard, gathering);
         Optional<ShardCertificate> certificate = tools.shards().certificateOf(shard);
@@ -219,14 +223,15 @@ final class ShardRing {
             if (job.order().acceptLoss()
                     && (copies.truth().isEmpty() || !standing.certificateReached())) {
                 log.warn("{}: the loss of shard {} is accepted", job.name(), shard);
-                tools.journal().acceptLoss(shard);
                 copies.fill(Set.copyOf(live));
+                return true;
             }
-            planOver(live);
         }
+        return false;
     }
 
-    private void planOver(List<NodeId> live) {
+    void plan() {
+        List<NodeId> live = last().live();
         Set<NodeId> truth = copies.truth();
         if (truth.isEmpty() && last().with(ReplicaHealth.DAMAGED).isEmpty()) {
             giveUp(notes.nobodyWhole("every copy is gone", last()));

@@ -50,8 +50,8 @@ public interface JobJournal {
     void changeState(long id, JobState target, String failure) throws JournalUnavailableException;
 
     /**
-     * The operator accepts that what no live owner holds of this shard is lost. Its certificate,
-     * which says that all hold it, is gone with that.
+     * The operator accepts that what no live owner holds of these shards is lost. Their
+     * certificates, which say that all hold it, are gone with that.
      */
-    void acceptLoss(ShardId shard) throws JournalUnavailableException;
+    void acceptLoss(List<ShardId> shards) throws JournalUnavailableException;
 }

@@ -191,6 +191,17 @@ class RingBatchTest {
     }
 
     @Test
+    void theLossesOfABatchAreAcceptedTogether() {
+        TestCluster cluster = differing(10, 1);
+        cluster.loseDisk(1);
+        cluster.startJob(1, true);
+
+        assertThat(uncertified(cluster.run())).isEmpty();
+        assertThat(cluster.accepted).hasSize(10);
+        assertThat(cluster.acceptances).isOne();
+    }
+
+    @Test
     void aShardThatIsDroppedLeavesTheBatch() {
         TestCluster cluster = differing(3, 2);
         cluster.beforeHop(2, cluster::drop);

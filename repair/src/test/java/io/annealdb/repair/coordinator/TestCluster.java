@@ -99,6 +99,7 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     Runnable whileWaiting = () -> {};
     int records;
     int rootCalls;
+    int acceptances;
 
     /** Of the job that is started next. */
     long rate;
@@ -559,9 +560,10 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     }
 
     @Override
-    public void acceptLoss(ShardId shard) {
-        accepted.add(shard);
-        certificates.remove(shard);
+    public void acceptLoss(List<ShardId> shards) {
+        acceptances++;
+        accepted.addAll(shards);
+        shards.forEach(certificates::remove);
     }
 
     private void checkLeading() throws JournalUnavailableException {

@@ -58,8 +58,11 @@ public final class MetaRules {
      */
     public static final int SAFE_MOVES = 11;
 
+    /** One command accepts the loss of several shards. */
+    public static final int MANY_LOSSES = 12;
+
     /** The newest that this program decides by. */
-    public static final int KNOWN = SAFE_MOVES;
+    public static final int KNOWN = MANY_LOSSES;
 
     private MetaRules() {}
 }

@@ -445,10 +445,16 @@ final class RepairDecisions {
     }
 
     static void acceptLoss(DecisionDraft draft, AcceptLoss asked) {
-        ShardPlace place = shardOf(draft.image(), asked.getShardId());
-        draft.add(
-                new MetaRecord.LossAccepted(
-                        new AcceptedLoss(place.shard().id(), draft.nowMillis())));
+        List<ShardId> shards =
+                draft.image().rules() >= MetaRules.MANY_LOSSES && asked.getShardIdsCount() > 0
+                        ? asked.getShardIdsList().stream()
+                                .map(ShardId::new)
+                                .filter(shard -> draft.image().shard(shard).isPresent())
+                                .toList()
+                        : List.of(shardOf(draft.image(), asked.getShardId()).shard().id());
+        for (ShardId shard : shards) {
+            draft.add(new MetaRecord.LossAccepted(new AcceptedLoss(shard, draft.nowMillis())));
+        }
     }
 
     static String nameOf(ClusterImage image, NodeId node) {

@@ -19,6 +19,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
+import io.annealdb.proto.AcceptLoss;
 import io.annealdb.proto.MetaCommand;
 import java.time.Instant;
 import java.util.List;
@@ -274,6 +275,25 @@ class GroupDecisionsTest {
         assertThat(cluster.error(Commands.acceptLoss(9))).contains("shard not found: 9");
         cluster.run(Commands.dropDatabase("db"));
         assertThat(cluster.image.acceptedLosses()).isEmpty();
+    }
+
+    @Test
+    void oneCommandAcceptsTheLossOfThoseShardsThatAreLeft() {
+        cluster.run(createDatabase("db"));
+        cluster.run(ensureGroups("db", "", 0));
+        MetaCommand.Builder many =
+                MetaCommand.newBuilder()
+                        .setAcceptLoss(AcceptLoss.newBuilder().addAllShardIds(List.of(9L, 1L)));
+        assertThat(cluster.error(many))
+                .as("as an earlier release decides")
+                .contains("makes no sense");
+
+        cluster.run(Commands.raiseRules());
+        cluster.run(many);
+
+        assertThat(cluster.image.acceptedLosses())
+                .extracting(loss -> loss.shard().value())
+                .containsExactly(1L);
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.annealdb.meta.repair;
 
+import io.annealdb.image.ClusterImage;
+import io.annealdb.image.decide.MetaRules;
 import io.annealdb.image.repair.CertificateCodec;
 import io.annealdb.image.repair.RepairCodec;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.AcceptLoss;
@@ -77,8 +80,13 @@ public final class JobCommands {
                                 .setFailure(failure));
     }
 
-    public static MetaCommand.Builder acceptLoss(ShardId shard) {
-        return MetaCommand.newBuilder()
-                .setAcceptLoss(AcceptLoss.newBuilder().setShardId(shard.value()));
+    /** One command, or one for each shard while a meta node of an earlier release takes part. */
+    public static List<MetaCommand.Builder> acceptLoss(List<ShardId> shards, ClusterImage image) {
+        List<Long> ids = Each.map(shards, ShardId::value);
+        List<AcceptLoss.Builder> losses =
+                image.rules() >= MetaRules.MANY_LOSSES && ids.size() > 1
+                        ? List.of(AcceptLoss.newBuilder().addAllShardIds(ids))
+                        : Each.map(ids, id -> AcceptLoss.newBuilder().setShardId(id));
+        return Each.map(losses, loss -> MetaCommand.newBuilder().setAcceptLoss(loss));
     }
 }

@@ -63,8 +63,10 @@ final class RaftJournal implements JobJournal {
     }
 
     @Override
-    public void acceptLoss(ShardId shard) throws JournalUnavailableException {
-        propose(JobCommands.acceptLoss(shard));
+    public void acceptLoss(List<ShardId> shards) throws JournalUnavailableException {
+        for (MetaCommand.Builder command : JobCommands.acceptLoss(shards, log.image())) {
+            propose(command);
+        }
     }
 
     private void propose(MetaCommand.Builder command) throws JournalUnavailableException {

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import io.annealdb.data.hint.MissedWrites.Kept;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.image.OwnerState;
 import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
@@ -61,9 +62,7 @@ final class UnsentHints implements HintDelivery.Unsent {
         Map<NodeId, List<Hint>> byOwner = new TreeMap<>();
         Set<Hint> onlyCopies = Sets.newIdentityHashSet();
         for (Hint hint : hints) {
-            ShardId id = new ShardId(hint.shard());
-            Optional<ShardInfo> shard =
-                    image.shard(id).or(() -> image.setAside(id)).map(ShardPlace::shard);
+            Optional<ShardInfo> shard = shardOf(image, hint);
             if (shard.isEmpty()) {
                 epochs.add(OptionalLong.empty()); // dropped meanwhile
                 continue;
@@ -78,8 +77,17 @@ final class UnsentHints implements HintDelivery.Unsent {
                 onlyCopies.add(moved);
             }
         }
-        keep(byOwner, onlyCopies);
+        keep(image, byOwner, onlyCopies);
         return epochs;
+    }
+
+    private static Optional<ShardInfo> shardOf(ClusterImage image, Hint hint) {
+        ShardId id = new ShardId(hint.shard());
+        return image.shard(id).or(() -> image.setAside(id)).map(ShardPlace::shard);
+    }
+
+    private static boolean isFilling(ClusterImage image, Hint hint, NodeId node) {
+        return shardOf(image, hint).orElseThrow().ownersThatAre(OwnerState.FILLING).contains(node);
     }
 
     private static Set<NodeId> receivers(ShardInfo shard, NodeId node, Hint hint) {
@@ -91,14 +99,17 @@ final class UnsentHints implements HintDelivery.Unsent {
     }
 
     /**
-     * @param onlyCopies each must get into some queue; those that do are taken out
+     * @param onlyCopies each must get into the queue of an owner that counts (rules.md O1); those
+     *     that do are taken out
      */
-    private void keep(Map<NodeId, List<Hint>> byOwner, Set<Hint> onlyCopies) throws IOException {
+    private void keep(ClusterImage image, Map<NodeId, List<Hint>> byOwner, Set<Hint> onlyCopies)
+            throws IOException {
         for (Map.Entry<NodeId, List<Hint>> owner : byOwner.entrySet()) {
             List<Kept> kept = store.keepMoved(owner.getKey(), owner.getValue());
             for (int i = 0; i < kept.size(); i++) {
-                if (kept.get(i) == Kept.HINT) {
-                    onlyCopies.remove(owner.getValue().get(i));
+                Hint hint = owner.getValue().get(i);
+                if (kept.get(i) == Kept.HINT && !isFilling(image, hint, owner.getKey())) {
+                    onlyCopies.remove(hint);
                 }
             }
         }

@@ -27,7 +27,8 @@ final class DurableMisses {
 
     /**
      * @param all whether each is on disk, as a hint or a debt
-     * @param hinted whether one is a hint
+     * @param hinted whether one is a hint for an owner that counts: a copy that is being filled may
+     *     be given up, with all that it has received
      */
     record Noted(boolean all, boolean hinted) {
         private Noted and(Noted other) {
@@ -64,7 +65,7 @@ final class DurableMisses {
                 return NOTHING;
             }
             Kept kept = missed.keep(miss.owner.node, miss.rows, acknowledgement);
-            return new Noted(true, kept == Kept.HINT);
+            return new Noted(true, kept == Kept.HINT && miss.owner.counts());
         } catch (IOException | RuntimeException | Error e) {
             return lost(miss, e);
         }

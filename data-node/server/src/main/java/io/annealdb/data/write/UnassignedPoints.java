@@ -10,6 +10,7 @@ import io.annealdb.data.write.ShardMapper.Part;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.Owner;
+import io.annealdb.image.OwnerState;
 import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.NodeId;
@@ -96,9 +97,17 @@ public final class UnassignedPoints implements UnassignedResolver {
     private enum Whereabouts {
         /** It has them, or needs them no more, or a hint for it holds them. */
         HELD,
-        /** It lacks them, and a debt says so: a repair brings them, if they are anywhere. */
+        /**
+         * It is seen to, but they depend on another owner: a debt says that it misses them, or it
+         * does not count.
+         */
         OWED,
-        NOWHERE
+        NOWHERE;
+
+        /** A copy that is being filled may be given up, with all that it holds (rules.md O1). */
+        Whereabouts at(Owner owner) {
+            return this == HELD && owner.state() == OwnerState.FILLING ? OWED : this;
+        }
     }
 
     /** True if nothing more is to be done: every owner is seen to, and somebody has the points. */
@@ -114,7 +123,8 @@ public final class UnassignedPoints implements UnassignedResolver {
         for (Owner owner : part.shard().owners()) {
             owners.add(
                     link.send(owner.node(), write)
-                            .handle((reply, failure) -> whereabouts(owner.node(), write, reply)));
+                            .handle((reply, failure) -> whereabouts(owner.node(), write, reply))
+                            .thenApply(where -> where.at(owner)));
         }
         return CompletableFuture.allOf(owners.toArray(CompletableFuture[]::new))
                 .thenApply(

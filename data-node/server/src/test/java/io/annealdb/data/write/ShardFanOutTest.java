@@ -155,6 +155,15 @@ class ShardFanOutTest {
     }
 
     @Test
+    void aHintForAnOwnerThatIsBeingFilledAcknowledgesNothing() {
+        scene.filling(3).peers.away(1, 2, 3);
+        scene.queueFull = List.of(1, 2);
+        assertThat(write(Consistency.ANY).join()).isInstanceOf(Result.Failed.class);
+        scene.queueFull = List.of(1, 3);
+        assertThat(write(Consistency.ANY).join()).isEqualTo(ACKNOWLEDGED);
+    }
+
+    @Test
     void aShadowedWriteGoesToAllUnderANewStamp() {
         scene.peers
                 .storing(1, 3)

@@ -54,6 +54,10 @@ final class WriteScene {
     final List<KeptWrite> owed = new ArrayList<>();
     int refusals;
     MissedWrites.Kept keptAs = MissedWrites.Kept.HINT;
+
+    /** Nodes whose hint queue is full. */
+    List<Integer> queueFull = List.of();
+
     Runnable beforeKeeping = () -> {};
     boolean diskFails;
     boolean clockFails;
@@ -130,7 +134,7 @@ final class WriteScene {
                     }
                     beforeKeeping.run();
                     kept.add(new KeptWrite(owner.value(), write.rows().size(), acknowledgement));
-                    return keptAs;
+                    return queueFull.contains(owner.value()) ? Kept.DEBT : keptAs;
                 }
 
                 @Override

@@ -169,6 +169,8 @@ final class Ledger {
                     .anyMatch(each -> each instanceof Operation.Deletion);
         }
         return now.equals(before)
+                || stampOf(place, shard, now)
+                        .equals(Stamp.NONE) // in memory alone: its fsync failed
                 || stampOf(place, shard, now).compareTo(stampOf(place, shard, before)) > 0;
     }
 

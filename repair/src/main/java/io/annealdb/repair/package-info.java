@@ -3,7 +3,7 @@
  *
  * <pre>
  *   meta leader     coordinator ─ drives {@code job} around the {@code ring} ─┐
- *                                                                         │ one hop at a time
+ *                                                                         │ hop by hop
  *   data nodes      source ◀──────────────────────────────────────────────┘
  *                     └─ {@code hop} ─▶ successor
  * </pre>

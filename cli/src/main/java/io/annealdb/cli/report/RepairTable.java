@@ -151,7 +151,8 @@ public final class RepairTable {
     }
 
     private static boolean waits(RepairReport.Shard shard) {
-        return shard.hops().stream().allMatch(hop -> hop.state().equals("planned") && !hop.ran());
+        return shard.hops().stream()
+                .allMatch(hop -> hop.state().equals("planned") && !hop.ran() && hop.note() == null);
     }
 
     private static boolean wasEqual(RepairReport.Shard shard) {

@@ -90,7 +90,9 @@ public final class AntiEntropy {
             jobs.stop(stop.reason());
         } else if (step instanceof Step.Rest rest) {
             Duration left = Duration.between(now, rest.until());
-            int ticks = Math.min(TICKS_MAX, 1 + facts.size() / SHARDS_A_TICK);
+            // The end of a job makes room for the next one.
+            int ticks =
+                    cluster.jobs() > 0 ? 1 : Math.min(TICKS_MAX, 1 + facts.size() / SHARDS_A_TICK);
             return ticks == 1 && left.compareTo(TICK) < 0 ? left : TICK.multipliedBy(ticks);
         }
         return Duration.ZERO;

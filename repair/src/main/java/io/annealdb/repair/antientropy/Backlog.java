@@ -5,7 +5,9 @@ import io.annealdb.repair.ring.ConvergenceBound;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The shards that wait for a ring, or have one: how long it can take until the last of them is
@@ -19,9 +21,19 @@ final class Backlog {
     Backlog(AntiEntropySettings settings, Instant now, List<AntiEntropyPlan.Known> shards) {
         this.settings = settings;
         this.now = now;
+        Map<Boolean, List<ConvergenceBound>> bySizeKnown =
+                shards.stream()
+                        .filter(this::isWork)
+                        .collect(
+                                Collectors.partitioningBy(
+                                        known -> known.memory().bytes().isPresent(),
+                                        Collectors.mapping(this::ring, Collectors.toList())));
         this.rings =
-                ConvergenceBound.latestOfAll(
-                        shards.stream().filter(this::isWork).map(this::ring).toList());
+                bySizeKnown.get(false).stream()
+                        .map(ConvergenceBound::latest)
+                        .reduce(
+                                ConvergenceBound.latestOfAll(bySizeKnown.get(true)),
+                                Duration::plus);
     }
 
     private boolean isWork(AntiEntropyPlan.Known known) {

@@ -13,6 +13,7 @@ import io.annealdb.repair.owner.ShardOwners;
 import io.annealdb.repair.ring.ConvergenceBound;
 import io.annealdb.repair.roots.Gathering;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,12 @@ final class JobPromise {
      *
      * @param bytes of its largest copy
      */
-    private record Ground(OwnerSet owners, Set<NodeId> away, Set<NodeId> broken, long bytes) {
+    private record Ground(
+            OwnerSet owners,
+            Set<NodeId> away,
+            Set<NodeId> broken,
+            long bytes,
+            boolean sizeIsKnown) {
         int live() {
             return owners.owners().size() - away.size();
         }
@@ -41,7 +47,7 @@ final class JobPromise {
         Ground with(Set<NodeId> gone, Set<NodeId> back) {
             Set<NodeId> now = less(away, back);
             owners.owners().stream().filter(gone::contains).forEach(now::add);
-            return new Ground(owners, now, broken, bytes);
+            return new Ground(owners, now, broken, bytes, sizeIsKnown);
         }
     }
 
@@ -134,26 +140,33 @@ final class JobPromise {
         Set<NodeId> broken = new TreeSet<>(gathering.with(ReplicaHealth.MISSING));
         broken.addAll(gathering.with(ReplicaHealth.DAMAGED));
         broken.removeAll(owners.coming()); // they have had nothing to lose
-        return new Ground(owners, new TreeSet<>(gathering.absent()), broken, gathering.bytesMax());
+        return new Ground(
+                owners,
+                new TreeSet<>(gathering.absent()),
+                broken,
+                gathering.bytesMax(),
+                gathering.tellsSize());
     }
 
     private void promise(RepairJob job, String restated) throws JournalUnavailableException {
-        List<Ground> unfinished = unfinished(job);
-        List<ConvergenceBound> rings =
-                unfinished.stream()
-                        .filter(ground -> ground.live() > 1)
-                        .map(
-                                ground ->
-                                        ConvergenceBound.ofRing(
-                                                ground.live(),
-                                                ground.bytes(),
-                                                job.order().rate(),
-                                                hopTimeout))
-                        .toList();
-        Duration within =
-                ConvergenceBound.latestOfAll(rings)
-                        .plus(WITHOUT_RING.multipliedBy(unfinished.size() - rings.size()));
+        Duration alone = Duration.ZERO;
+        List<ConvergenceBound> sized = new ArrayList<>();
+        for (Ground ground : unfinished(job)) {
+            if (ground.live() < 2) {
+                alone = alone.plus(WITHOUT_RING);
+            } else if (ground.sizeIsKnown()) {
+                sized.add(ring(job, ground));
+            } else {
+                alone = alone.plus(ring(job, ground).latest());
+            }
+        }
+        Duration within = alone.plus(ConvergenceBound.latestOfAll(sized));
         journal.promise(jobId, within, List.copyOf(away(job)), restated);
+    }
+
+    private ConvergenceBound ring(RepairJob job, Ground ground) {
+        return ConvergenceBound.ofRing(
+                ground.live(), ground.bytes(), job.order().rate(), hopTimeout);
     }
 
     private Set<NodeId> away(RepairJob job) {

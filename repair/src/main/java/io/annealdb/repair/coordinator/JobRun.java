@@ -1,7 +1,6 @@
 package io.annealdb.repair.coordinator;
 
 import io.annealdb.points.ShardId;
-import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.job.JobState;
 import io.annealdb.repair.job.JournalUnavailableException;
 import io.annealdb.repair.job.RepairJob;
@@ -182,10 +181,8 @@ public final class JobRun {
      * have sent for a change since the plan was made.
      */
     private static boolean fitsIntoBatch(RepairJob job, ShardRepair repair, Gathering copies) {
-        boolean sizeIsKnown =
-                copies.absent().isEmpty() || !copies.with(ReplicaHealth.WHOLE).isEmpty();
         return repair.plannedRoots() == 0
-                && sizeIsKnown
+                && copies.tellsSize()
                 && Batching.isSmall(copies.bytesMax(), job.order().rate());
     }
 

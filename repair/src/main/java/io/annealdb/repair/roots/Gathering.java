@@ -61,6 +61,11 @@ public record Gathering(
         return roots.values().stream().mapToLong(OwnerRoot::bytes).max().orElse(0);
     }
 
+    /** Whether that is the shard's size: else an owner that is away may have much more. */
+    public boolean tellsSize() {
+        return absent().isEmpty() || !with(ReplicaHealth.WHOLE).isEmpty();
+    }
+
     /** One of those that answered. */
     public OwnerRoot any() {
         return roots.get(roots.firstKey());

@@ -1,7 +1,9 @@
 package io.annealdb.repair.roots;
 
 import io.annealdb.points.NodeId;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -30,7 +32,10 @@ final class SingleCalls {
             return;
         }
         int failures = 0;
-        for (S shard : shards) {
+        Deque<S> left = new ArrayDeque<>(shards);
+        while (!left.isEmpty()) {
+            // From both ends: what has harmed one shard may have harmed its neighbours.
+            S shard = left.size() % 2 == 0 ? left.removeFirst() : left.removeLast();
             failures = call.test(shard) ? 0 : failures + 1;
             if (failures == FAILURES_MAX) {
                 silent.add(owner);

@@ -46,6 +46,9 @@ class AntiEntropyTest {
     void thousandsOfShardsAreGoneThroughLessOftenAndAllLookedAt() throws Exception {
         LongStream.rangeClosed(1, 6_000).forEach(cluster::shard);
         assertThat(work.step()).isEqualTo(Duration.ofSeconds(3));
+        cluster.jobs = 1;
+        assertThat(work.step()).as("while a job runs").isEqualTo(Duration.ofSeconds(1));
+        cluster.jobs = 0;
         pass(64);
         assertThat(cluster.stood).hasSize(6_000);
     }

@@ -118,11 +118,11 @@ class RingBatchTest {
     }
 
     @Test
-    void norDoesAShardThatFailsTheCallForRoots() {
-        TestCluster cluster = differing(5, 2);
-        cluster.unanswerable.add(new ShardId(9));
+    void norDoShardsThatFailTheCallForRoots() {
+        TestCluster cluster = differing(8, 2);
+        cluster.unanswerable.addAll(Set.of(new ShardId(7), new ShardId(8)));
 
-        assertThat(uncertified(repair(cluster))).containsExactly(9L);
+        assertThat(uncertified(repair(cluster))).containsExactly(7L, 8L);
     }
 
     @Test
@@ -179,6 +179,7 @@ class RingBatchTest {
         while (run.step()) {}
 
         assertThat(hops).containsExactly(7L, 7L, 8L, 8L);
+        assertThat(cluster.promises).last().asString().startsWith("within 240 s");
     }
 
     @Test

@@ -145,7 +145,7 @@ final class JobPromise {
                 new TreeSet<>(gathering.absent()),
                 broken,
                 gathering.bytesMax(),
-                gathering.tellsSize());
+                gathering.isSizeKnown());
     }
 
     private void promise(RepairJob job, String restated) throws JournalUnavailableException {

@@ -182,7 +182,7 @@ public final class JobRun {
      */
     private static boolean fitsIntoBatch(RepairJob job, ShardRepair repair, Gathering copies) {
         return repair.plannedRoots() == 0
-                && copies.tellsSize()
+                && copies.isSizeKnown()
                 && Batching.isSmall(copies.bytesMax(), job.order().rate());
     }
 

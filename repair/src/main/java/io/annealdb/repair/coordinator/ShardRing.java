@@ -402,7 +402,7 @@ final class ShardRing {
             record.noteEqual(List.of());
             gatherAfter(
                     work.failed(
-                            notes.names(heirs) + " could not be told that its copy is whole",
+                            notes.names(heirs) + " could not be notified that its copy is whole",
                             "no answer"));
         } else if (stepBack()) {
             stage = Stage.NOTIFIED;

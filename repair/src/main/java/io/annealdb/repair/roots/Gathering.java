@@ -62,7 +62,7 @@ public record Gathering(
     }
 
     /** Whether that is the shard's size: else an owner that is away may have much more. */
-    public boolean tellsSize() {
+    public boolean isSizeKnown() {
         return absent().isEmpty() || !with(ReplicaHealth.WHOLE).isEmpty();
     }
 

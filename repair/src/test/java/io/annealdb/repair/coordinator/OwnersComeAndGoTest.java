@@ -96,7 +96,7 @@ class OwnersComeAndGoTest {
         assertThat(cluster.run().certified()).isFalse();
         assertThat(cluster.repair().equal()).as("nobody may go").isEmpty();
         assertThat(cluster.repair().note())
-                .contains("data-3 could not be told that its copy is whole");
+                .contains("data-3 could not be notified that its copy is whole");
 
         cluster.whileWaiting = cluster.deaf::clear;
         cluster.startJob(1, false);

@@ -61,7 +61,9 @@ public final class HopSuccessors implements Closeable {
             mine = open.computeIfAbsent(asked, a -> new Open(new HopSuccessor(replica)));
             mine.lastAskedMillis = clock.millis();
             mine.answering++;
-            closeBeyondMax(repairId);
+            if (open.size() > OPEN_MAX) {
+                closeBeyondMax(repairId);
+            }
         }
         try {
             synchronized (mine) {

@@ -97,7 +97,7 @@ public final class RepairPlan {
                         .filter(living -> !living.isEmpty())
                         .map(this::bound)
                         .toList();
-        Duration latest = ConvergenceBound.latestOfAll(rings);
+        Duration latest = ConvergenceBound.latestOfAll(rings, List.of());
         return RepairReport.ofPlan(shards, digest.hash(), Json.timeOf(now.plus(latest)));
     }
 

@@ -28,12 +28,7 @@ final class Backlog {
                                 Collectors.partitioningBy(
                                         known -> known.memory().bytes().isPresent(),
                                         Collectors.mapping(this::ring, Collectors.toList())));
-        this.rings =
-                bySizeKnown.get(false).stream()
-                        .map(ConvergenceBound::latest)
-                        .reduce(
-                                ConvergenceBound.latestOfAll(bySizeKnown.get(true)),
-                                Duration::plus);
+        this.rings = ConvergenceBound.latestOfAll(bySizeKnown.get(true), bySizeKnown.get(false));
     }
 
     private boolean isWork(AntiEntropyPlan.Known known) {

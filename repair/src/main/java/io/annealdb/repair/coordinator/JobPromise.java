@@ -149,18 +149,17 @@ final class JobPromise {
     }
 
     private void promise(RepairJob job, String restated) throws JournalUnavailableException {
-        Duration alone = Duration.ZERO;
+        Duration ringless = Duration.ZERO;
         List<ConvergenceBound> sized = new ArrayList<>();
+        List<ConvergenceBound> unsized = new ArrayList<>();
         for (Ground ground : unfinished(job)) {
             if (ground.live() < 2) {
-                alone = alone.plus(WITHOUT_RING);
-            } else if (ground.sizeIsKnown()) {
-                sized.add(ring(job, ground));
+                ringless = ringless.plus(WITHOUT_RING);
             } else {
-                alone = alone.plus(ring(job, ground).latest());
+                (ground.sizeIsKnown() ? sized : unsized).add(ring(job, ground));
             }
         }
-        Duration within = alone.plus(ConvergenceBound.latestOfAll(sized));
+        Duration within = ringless.plus(ConvergenceBound.latestOfAll(sized, unsized));
         journal.promise(jobId, within, List.copyOf(away(job)), restated);
     }
 

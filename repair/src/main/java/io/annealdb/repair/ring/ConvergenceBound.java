@@ -47,9 +47,15 @@ public record ConvergenceBound(
     /**
      * Of the rings of several shards, one after the other. Those of a {@linkplain Batching batch}
      * take each hop together, and count its timeout once.
+     *
+     * @param unsized of shards whose size is not known: each goes alone
      */
-    public static Duration latestOfAll(List<ConvergenceBound> rings) {
-        Duration sum = Duration.ZERO;
+    public static Duration latestOfAll(
+            List<ConvergenceBound> rings, List<ConvergenceBound> unsized) {
+        Duration sum =
+                unsized.stream()
+                        .map(ConvergenceBound::latest)
+                        .reduce(Duration.ZERO, Duration::plus);
         List<Duration> shared = new ArrayList<>();
         for (ConvergenceBound ring : rings) {
             if (Batching.isSmall(ring.bytes, ring.bytesPerSecond)) {

@@ -6,11 +6,10 @@ import java.util.List;
 final class DatabaseRepaired implements Strike {
     @Override
     public void hit(SimulatedNode node, Storm storm) {
-        SimulatedCluster cluster = storm.cluster;
-        if (cluster.repair.busy()) {
-            storm.later(4, () -> hit(node, storm));
+        if (storm.postponesForJob(this, node)) {
             return;
         }
+        SimulatedCluster cluster = storm.cluster;
         List<RingWatch> watches =
                 cluster.shards().stream().map(place -> new RingWatch(cluster, place)).toList();
         cluster.repair
@@ -18,12 +17,11 @@ final class DatabaseRepaired implements Strike {
                 .ifPresent(
                         job -> {
                             storm.world.struck(Fault.DATABASE_REPAIRED, "r-" + job);
-                            cluster.repair.run(job);
+                            storm.runJob(job);
                             cluster.image()
                                     .repair(job)
                                     .ifPresent(
                                             after -> watches.forEach(watch -> watch.judge(after)));
-                            storm.later(10, () -> OwnersChange.carryOn(job, storm));
                         });
     }
 }

@@ -168,10 +168,10 @@ final class Ledger {
             return touching.get(place).stream()
                     .anyMatch(each -> each instanceof Operation.Deletion);
         }
+        Stamp shown = stampOf(place, shard, now); // none if its fsync failed: it is in memory alone
         return now.equals(before)
-                || stampOf(place, shard, now)
-                        .equals(Stamp.NONE) // in memory alone: its fsync failed
-                || stampOf(place, shard, now).compareTo(stampOf(place, shard, before)) > 0;
+                || shown.equals(Stamp.NONE)
+                || shown.compareTo(stampOf(place, shard, before)) > 0;
     }
 
     private Stamp stampOf(Place place, ShardId shard, FieldValue value) {

@@ -12,11 +12,10 @@ import java.util.List;
 final class NodeDrained implements Strike {
     @Override
     public void hit(SimulatedNode node, Storm storm) {
-        SimulatedCluster cluster = storm.cluster;
-        if (cluster.repair.busy()) {
-            storm.later(4, () -> hit(node, storm));
+        if (storm.postponesForJob(this, node)) {
             return;
         }
+        SimulatedCluster cluster = storm.cluster;
         List<ShardPlace> owned = cluster.image().shardsOf(node.id());
         DrainNode.Builder drain =
                 DrainNode.newBuilder()
@@ -36,8 +35,7 @@ final class NodeDrained implements Strike {
                                     place ->
                                             cluster.ledger.forgot(
                                                     place.shard().id())); // S3 counts owners
-                            cluster.repair.run(job);
-                            storm.later(10, () -> OwnersChange.carryOn(job, storm));
+                            storm.runJob(job);
                         });
     }
 

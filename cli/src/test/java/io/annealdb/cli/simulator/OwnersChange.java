@@ -38,18 +38,7 @@ final class OwnersChange implements Strike {
                             String what = "shard " + place.shard().id() + " from " + from;
                             storm.world.struck(Fault.OWNERS_CHANGED, what + " to " + to);
                             storm.cluster.ledger.forgot(place.shard().id()); // S3 counts owners
-                            storm.cluster.repair.run(job);
-                            storm.later(10, () -> carryOn(job, storm));
+                            storm.runJob(job);
                         });
-    }
-
-    static void carryOn(long job, Storm storm) {
-        boolean waits =
-                storm.cluster.image().repair(job).filter(each -> !each.state().ended()).isPresent();
-        if (waits && storm.cluster.repair.busy()) {
-            storm.later(4, () -> carryOn(job, storm));
-        } else if (waits) {
-            storm.cluster.repair.run(job);
-        }
     }
 }

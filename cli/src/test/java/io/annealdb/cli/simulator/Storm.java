@@ -167,6 +167,31 @@ final class Storm {
         }
     }
 
+    /** Whether a job is being run: the world has one thread, so the strike comes again later. */
+    boolean postponesForJob(Strike strike, SimulatedNode node) {
+        boolean busy = cluster.repair.busy();
+        if (busy) {
+            later(4, () -> strike.hit(node, this));
+        }
+        return busy;
+    }
+
+    /** Runs a job as far as it goes, and carries it on later if it has to wait for a leader. */
+    void runJob(long job) {
+        cluster.repair.run(job);
+        later(10, () -> carryOn(job));
+    }
+
+    private void carryOn(long job) {
+        boolean waits =
+                cluster.image().repair(job).filter(each -> !each.state().ended()).isPresent();
+        if (waits && cluster.repair.busy()) {
+            later(4, () -> carryOn(job));
+        } else if (waits) {
+            cluster.repair.run(job);
+        }
+    }
+
     private void ringAfterRing() {
         ring();
         later(5, this::ringAfterRing);

@@ -77,11 +77,7 @@ final class ClusterQueries {
     private List<List<QueryInfo>> queriesOf(List<DataNodeInfo> nodes) {
         List<Callable<List<QueryInfo>>> calls = new ArrayList<>();
         nodes.forEach(node -> calls.add(() -> queriesOf(node.id())));
-        SharedWork<List<QueryInfo>> asked = new SharedWork<>(calls);
-        for (int helper = 1; helper < calls.size(); helper++) {
-            helpers.execute(asked::help);
-        }
-        return asked.finish();
+        return new SharedWork<>(calls).finish(helpers, calls.size());
     }
 
     private List<QueryInfo> queriesOf(NodeId node) {

@@ -275,7 +275,7 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
         source.node.look();
         checkServes(source);
         return switch (e.kind()) {
-            case NOT_SENT, UNREACHABLE, TIMED_OUT ->
+            case NOT_SENT, UNREACHABLE, TIMED_OUT, REROUTED ->
                     throw new OwnerUnavailableException(e.node(), e.getMessage());
             case REFUSED, TOO_COSTLY, NOT_OWNER, FAILED ->
                     new HopFailedException(e.getMessage(), e);

@@ -15,6 +15,7 @@ import io.annealdb.data.monitor.MetricsStore;
 import io.annealdb.data.monitor.MonitorTables;
 import io.annealdb.data.monitor.NodeDiagnostics;
 import io.annealdb.data.monitor.NodeStatistics;
+import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.data.query.StatementExecutor;
 import io.annealdb.data.subscriber.SubscribedWriter;
 import io.annealdb.meta.client.MetaService;
@@ -128,6 +129,7 @@ final class ClientSide {
         continuous.start();
         Scheduler.Task overdue = scheduler.every(LOOK_FOR_OVERDUE, parts.queries()::endOverdue);
         opened.keep(overdue::cancel);
+        opened.keep(scheduler.every(ReadWatchdog.TICK, parts.watchdog::tick)::cancel);
         Counter renewed = metrics.counter("query.renewed");
         Scheduler.Task outdated =
                 scheduler.every(

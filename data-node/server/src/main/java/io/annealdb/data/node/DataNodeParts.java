@@ -13,6 +13,7 @@ import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.PeerWatch;
 import io.annealdb.data.peer.Peers;
+import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.data.query.OwnerChoice;
 import io.annealdb.data.query.QueryRegistry;
 import io.annealdb.data.repair.Adoption;
@@ -59,6 +60,7 @@ public final class DataNodeParts implements Closeable {
     private final Peers peers;
     private final PeerHealth health;
     private final PeerWatch watch;
+    final ReadWatchdog watchdog;
     private final OwnedShards shards;
     final WriteParts writes;
     private final RepairCalls repair;
@@ -101,6 +103,12 @@ public final class DataNodeParts implements Closeable {
                         health,
                         around.scheduler(),
                         around.steady());
+        watchdog =
+                new ReadWatchdog(
+                        node -> peers.peer(node).bytesReceived(),
+                        health,
+                        watch::look,
+                        around.metrics());
         shards = new OwnedShards(around.engine(), self, around.rpcAddress());
         Adoption adoption = new Adoption(self, around.engine());
         writes =
@@ -364,6 +372,7 @@ public final class DataNodeParts implements Closeable {
         return new OwnerChoice(
                 self(),
                 health,
+                watchdog,
                 around.disk()::hangs,
                 (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
     }

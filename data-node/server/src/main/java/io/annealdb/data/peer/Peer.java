@@ -217,4 +217,9 @@ public interface Peer extends ShardReads {
     default NodeStatusReply status(Duration max) {
         return status();
     }
+
+    /** Of replies to reads and probes, so far; it grows as long as the peer responds. */
+    default long bytesReceived() {
+        return 0;
+    }
 }

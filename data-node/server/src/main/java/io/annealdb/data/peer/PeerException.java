@@ -17,6 +17,8 @@ public final class PeerException extends RuntimeException {
         /** Nobody listens, or the connection broke. */
         UNREACHABLE,
         TIMED_OUT,
+        /** The peer has been silent for a moment, and another owner can answer instead. */
+        REROUTED,
         /** The peer answered that it cannot, and why. */
         REFUSED,
         /** The peer has ended what it was asked, which took too much of it. */

@@ -73,7 +73,7 @@ public final class PeerHealth {
         metrics.meter("peer." + failure.node() + ".failures").mark();
         switch (failure.kind()) {
             case UNREACHABLE, TIMED_OUT -> away.put(failure.node(), failure.getMessage());
-            case NOT_SENT -> {} // nothing new is known of it
+            case NOT_SENT, REROUTED -> {} // nothing new is known of it
             case REFUSED, TOO_COSTLY, NOT_OWNER, FAILED -> answered(failure.node());
         }
     }

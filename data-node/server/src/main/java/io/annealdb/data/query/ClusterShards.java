@@ -74,9 +74,11 @@ final class ClusterShards {
 
     private final class Catalog implements ShardCatalog {
         private final ShardReadings readings;
+        private final OwnerCalls calls;
 
         Catalog(ShardReadings readings) {
             this.readings = readings;
+            this.calls = owners.callsOf(readings.query());
         }
 
         /** No owner is asked here: the first question finds one that answers. */
@@ -95,9 +97,9 @@ final class ClusterShards {
                         group.range().start() <= maxTime && minTime < group.range().end();
                 for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
                     if (readings.mode() == ReadMode.CLUSTER) {
-                        sources.add(anyOwner(group.range(), shard, owners.order(shard), readings));
+                        sources.add(anyOwner(group.range(), shard));
                     } else if (shard.owner(self).isPresent()) {
-                        sources.add(ownCopy(group.range(), shard, readings));
+                        sources.add(ownCopy(group.range(), shard));
                     }
                 }
             }
@@ -125,8 +127,7 @@ final class ClusterShards {
             return PrefetchedShards.start(
                     inOrder.stream().map(FailoverShardSource.class::cast).toList(),
                     this::isElsewhere,
-                    (owner, ids) ->
-                            readings.query().call(() -> send.apply(peers.peer(owner), ids)));
+                    (owner, ids) -> send.apply(peers.peer(owner), ids));
         }
 
         @Override
@@ -148,29 +149,29 @@ final class ClusterShards {
                             .count()
                     < 2;
         }
-    }
 
-    private FailoverShardSource anyOwner(
-            TimeRange times, ShardInfo shard, List<NodeId> order, ShardReadings readings) {
-        return new FailoverShardSource(
-                        shard.id(),
-                        times,
-                        order,
-                        () -> cluster.askForOwnersAfter(shard).map(owners::order),
-                        node -> node.equals(self) ? own : peers.peer(node),
-                        readings,
-                        helpers)
-                .notingDebts(node -> owners.hasDebt(shard.id(), node));
-    }
-
-    private FailoverShardSource ownCopy(TimeRange times, ShardInfo shard, ShardReadings readings) {
-        FailoverShardSource source =
-                FailoverShardSource.ownAsItIs(shard.id(), times, self, own, readings);
-        String trouble = ownTrouble.apply(shard.id());
-        if (!trouble.isEmpty()) {
-            readings.noteIncomplete(shard.id(), "read as it is here: " + trouble);
+        private FailoverShardSource anyOwner(TimeRange times, ShardInfo shard) {
+            return new FailoverShardSource(
+                            shard.id(),
+                            times,
+                            owners.order(shard),
+                            () -> cluster.askForOwnersAfter(shard).map(owners::order),
+                            node -> node.equals(self) ? own : peers.peer(node),
+                            readings,
+                            calls,
+                            helpers)
+                    .notingDebts(node -> owners.hasDebt(shard.id(), node));
         }
-        return source;
+
+        private FailoverShardSource ownCopy(TimeRange times, ShardInfo shard) {
+            FailoverShardSource source =
+                    FailoverShardSource.ownAsItIs(shard.id(), times, self, own, readings, calls);
+            String trouble = ownTrouble.apply(shard.id());
+            if (!trouble.isEmpty()) {
+                readings.noteIncomplete(shard.id(), "read as it is here: " + trouble);
+            }
+            return source;
+        }
     }
 
     private RetentionPolicyInfo policy(String database, String retentionPolicy) {

@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.data.peer.MissingCopyException;
 import io.annealdb.data.peer.NotOwnerException;
 import io.annealdb.data.peer.Peer;
@@ -16,6 +17,7 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.storage.DamagedException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -38,7 +40,9 @@ import java.util.function.Supplier;
  *              └────────────────────────────────────────────────────────────┘
  * </pre>
  *
- * Noted means: {@link ShardReadings#noteIncomplete}, so the client learns it, or the statement
+ * An owner that is silent for a moment has not failed: it comes after those that respond.
+ *
+ * <p>Noted means: {@link ShardReadings#noteIncomplete}, so the client learns it, or the statement
  * ends.
  */
 final class FailoverShardSource implements ShardSource {
@@ -47,6 +51,7 @@ final class FailoverShardSource implements ShardSource {
     private final Supplier<Optional<List<NodeId>>> later;
     private final Function<NodeId, ShardReads> reads;
     private final ShardReadings readings;
+    private final OwnerCalls calls;
     private final Executor helpers;
     private final Set<NodeId> failed = new HashSet<>();
     private final Set<NodeId> missing = new HashSet<>(); // owners that have lost their copies
@@ -83,7 +88,9 @@ final class FailoverShardSource implements ShardSource {
             Supplier<Optional<List<NodeId>>> later,
             Function<NodeId, ShardReads> reads,
             ShardReadings readings,
+            OwnerCalls calls,
             Executor helpers) {
+        this.calls = calls;
         this.helpers = helpers;
         this.shard = shard;
         this.times = times;
@@ -101,7 +108,12 @@ final class FailoverShardSource implements ShardSource {
 
     /** This node's own copy, whatever its health. */
     static FailoverShardSource ownAsItIs(
-            ShardId shard, TimeRange times, NodeId self, ShardReads own, ShardReadings readings) {
+            ShardId shard,
+            TimeRange times,
+            NodeId self,
+            ShardReads own,
+            ShardReadings readings,
+            OwnerCalls calls) {
         FailoverShardSource source =
                 new FailoverShardSource(
                         shard,
@@ -110,6 +122,7 @@ final class FailoverShardSource implements ShardSource {
                         Optional::empty,
                         node -> own,
                         readings,
+                        calls,
                         work -> {});
         source.current = self;
         source.asItIs = true;
@@ -161,14 +174,19 @@ final class FailoverShardSource implements ShardSource {
         ResumingScan opened = new ResumingScan(this, shard, scan);
         scans.add(opened);
         if (wholeOwner() != null && reads.apply(current) instanceof Peer peer) {
-            opened.begin(peer, helpers);
+            opened.begin(peer, callTo(List.of(this)), helpers);
         }
         return opened;
     }
 
-    /** What a helper asks a copy; it breaks off when the query is to end. */
-    <T> T called(Supplier<T> copy) {
-        return readings.query().call(copy);
+    /** Calls to the current owner, which these shards of one statement have in common. */
+    static OwnerCalls.Scope callTo(Collection<FailoverShardSource> shards) {
+        FailoverShardSource any = shards.iterator().next();
+        return any.calls.to(any.current, Iterables.all(shards, FailoverShardSource::isReplaceable));
+    }
+
+    private boolean isReplaceable() {
+        return !calls.isOwn(current) && substituteFor(current) != null;
     }
 
     /**
@@ -179,7 +197,8 @@ final class FailoverShardSource implements ShardSource {
     <T> T read(BiFunction<ShardReads, Boolean, T> question, Supplier<T> whenNobody) {
         while (choose()) {
             try {
-                return readings.query().call(() -> question.apply(copy(), asItIs));
+                return calls.to(current, isReplaceable())
+                        .call(() -> question.apply(copy(), asItIs));
             } catch (PeerException
                     | RefusedException
                     | DamagedException
@@ -236,21 +255,29 @@ final class FailoverShardSource implements ShardSource {
 
     private boolean failsForAllShards(RuntimeException failure) {
         return batch != null && batch.hasFailed()
+                || isRerouted(failure)
                 || failure instanceof PeerException away
                         && (away.isSilence() || away.kind() == PeerException.Kind.NOT_SENT);
+    }
+
+    private static boolean isRerouted(RuntimeException failure) {
+        return failure instanceof PeerException peer && peer.kind() == PeerException.Kind.REROUTED;
     }
 
     /** Leaves the current owner, which has failed for this shard or for all. */
     void leave(RuntimeException failure) {
         NodeId owner = current;
+        current = null;
+        batch = null;
+        prefetched = null;
+        if (isRerouted(failure)) {
+            return; // it is asked again if the others fail
+        }
         lastTrouble = "cannot be read whole: " + failure.getMessage();
         failed.add(owner);
         if (MissingCopyException.is(failure)) {
             missing.add(owner);
         }
-        current = null;
-        batch = null;
-        prefetched = null;
         outdated |=
                 failure instanceof NotOwnerException
                         || failure instanceof PeerException peer
@@ -299,11 +326,30 @@ final class FailoverShardSource implements ShardSource {
 
     private NodeId next() {
         for (NodeId owner : owners) {
-            if (!failed.contains(owner) && readings.reachable(owner)) {
-                return owner;
+            if (isUntried(owner)) {
+                NodeId substitute =
+                        owners.size() == 1 || calls.responds(owner) ? null : substituteFor(owner);
+                return substitute == null ? owner : substitute;
             }
         }
         return null;
+    }
+
+    /** Another owner whose answer is as good, and is expected at once; null if there is none. */
+    private NodeId substituteFor(NodeId owner) {
+        for (NodeId other : asItIs ? List.<NodeId>of() : owners) {
+            if (!other.equals(owner)
+                    && isUntried(other)
+                    && calls.responds(other)
+                    && !hasDebt.test(other)) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    private boolean isUntried(NodeId owner) {
+        return !failed.contains(owner) && readings.reachable(owner);
     }
 
     /** Whether a failure means that another owner should be asked. */

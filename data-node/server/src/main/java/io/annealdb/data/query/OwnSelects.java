@@ -50,8 +50,7 @@ public final class OwnSelects implements Statements {
                         own,
                         shard -> "",
                         peers,
-                        new OwnerChoice(
-                                self, new PeerHealth(unseen), () -> false, (shard, owner) -> false),
+                        OwnerChoice.unwatched(self, new PeerHealth(unseen)),
                         work -> {});
         this.running = new QueryRegistry(self, QuerySettings.UNBOUNDED, clock, unseen);
         this.clock = clock;

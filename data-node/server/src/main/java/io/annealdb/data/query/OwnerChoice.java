@@ -1,6 +1,8 @@
 package io.annealdb.data.query;
 
+import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.peer.PeerHealth;
+import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.Owner;
@@ -12,6 +14,7 @@ import io.annealdb.points.ShardId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -28,6 +31,7 @@ import java.util.function.Predicate;
 public final class OwnerChoice {
     private final NodeId self;
     private final PeerHealth health;
+    private final ReadWatchdog watchdog;
     private final BooleanSupplier ownDiskHangs;
     private final BiPredicate<ShardId, NodeId> owed;
 
@@ -37,12 +41,22 @@ public final class OwnerChoice {
     public OwnerChoice(
             NodeId self,
             PeerHealth health,
+            ReadWatchdog watchdog,
             BooleanSupplier ownDiskHangs,
             BiPredicate<ShardId, NodeId> owed) {
         this.self = self;
         this.health = health;
+        this.watchdog = watchdog;
         this.ownDiskHangs = ownDiskHangs;
         this.owed = owed;
+    }
+
+    /** Of a node that knows of no debts, and waits for its peers as long as they take. */
+    static OwnerChoice unwatched(NodeId self, PeerHealth health) {
+        ReadWatchdog idle =
+                new ReadWatchdog(
+                        peer -> 0, health, peer -> new CompletableFuture<>(), new MetricRegistry());
+        return new OwnerChoice(self, health, idle, () -> false, (shard, owner) -> false);
     }
 
     public List<NodeId> order(ShardInfo shard) {
@@ -76,6 +90,11 @@ public final class OwnerChoice {
         moveToEnd(order, node -> owed.test(shard.id(), node));
         moveToEnd(order, node -> !lives(node));
         return order;
+    }
+
+    /** For one statement of the query. */
+    OwnerCalls callsOf(RunningQuery query) {
+        return new OwnerCalls(self, query, watchdog, this::lives);
     }
 
     /** Whether a copy is known to miss points. */

@@ -18,6 +18,7 @@ import java.util.function.BiConsumer;
  */
 final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
     private final Peer peer;
+    private final OwnerCalls.Scope scope;
     private final BiConsumer<ShardSource, A> each;
     private final Map<ShardId, FailoverShardSource> open = new LinkedHashMap<>();
     private final Map<FailoverShardSource, PeerException> refusals = new LinkedHashMap<>();
@@ -29,6 +30,7 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
      */
     PeersShards(Peer peer, List<FailoverShardSource> shards, BiConsumer<ShardSource, A> each) {
         this.peer = peer;
+        this.scope = FailoverShardSource.callTo(shards);
         this.each = each;
         shards.forEach(shard -> open.put(shard.id(), shard));
     }
@@ -56,12 +58,11 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
                 throw new PeerException(
                         peer.node(), PeerException.Kind.TIMED_OUT, "does not answer");
             }
-            readings.query()
-                    .call(
-                            () -> {
-                                sent.get().receive(this);
-                                return null;
-                            });
+            scope.call(
+                    () -> {
+                        sent.get().receive(this);
+                        return null;
+                    });
             requireAll();
         } catch (PeerException e) {
             List.copyOf(open.keySet()).forEach(shard -> refused(shard, e));
@@ -83,12 +84,11 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
 
     PeersShards<A> ask(Question<A> question, ShardReadings readings) {
         try {
-            readings.query()
-                    .call(
-                            () -> {
-                                askAll(question, readings);
-                                return null;
-                            });
+            scope.call(
+                    () -> {
+                        askAll(question, readings);
+                        return null;
+                    });
             requireAll();
         } catch (PeerException e) {
             List.copyOf(open.keySet()).forEach(shard -> refused(shard, e));

@@ -67,7 +67,8 @@ final class PrefetchedShards implements Prefetch {
         byOwner.forEach(
                 (owner, shards) -> {
                     List<ShardId> ids = shards.stream().map(FailoverShardSource::id).toList();
-                    Optional<Peer.Batch> batch = send.apply(owner, ids);
+                    Optional<Peer.Batch> batch =
+                            FailoverShardSource.callTo(shards).call(() -> send.apply(owner, ids));
                     batch.ifPresent(batches::add);
                     shards.forEach(shard -> shard.readThrough(this, batch.orElse(null)));
                 });

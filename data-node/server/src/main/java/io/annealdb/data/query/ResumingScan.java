@@ -60,12 +60,12 @@ final class ResumingScan implements OpenScan {
     }
 
     /** Has a whole copy begin, beside whoever reads others first. */
-    void begin(Peer copy, Executor helpers) {
+    void begin(Peer copy, OwnerCalls.Scope scope, Executor helpers) {
         Optional<Peer.SentScan> sent = copy.send(shard, scan);
         if (sent.isPresent()) {
             begun = new BegunThere(copy, sent.get());
         } else {
-            BegunByHelper here = new BegunByHelper(copy);
+            BegunByHelper here = new BegunByHelper(copy, scope);
             begun = here;
             helpers.execute(here);
         }
@@ -98,10 +98,12 @@ final class ResumingScan implements OpenScan {
     /** Made by a helper or the reader, whoever comes first. */
     private final class BegunByHelper implements Begun, Runnable {
         private final ShardReads copy;
+        private final OwnerCalls.Scope scope;
         private final AtomicBoolean taken = new AtomicBoolean();
         private final CompletableFuture<ColumnStream> rows = new CompletableFuture<>();
 
-        BegunByHelper(ShardReads copy) {
+        BegunByHelper(ShardReads copy, OwnerCalls.Scope scope) {
+            this.scope = scope;
             this.copy = copy;
         }
 
@@ -109,7 +111,7 @@ final class ResumingScan implements OpenScan {
         public void run() {
             if (taken.compareAndSet(false, true)) {
                 try {
-                    rows.complete(source.called(() -> copy.scan(shard, scan, false)));
+                    rows.complete(scope.call(() -> copy.scan(shard, scan, false)));
                 } catch (RuntimeException e) {
                     rows.completeExceptionally(e);
                 }

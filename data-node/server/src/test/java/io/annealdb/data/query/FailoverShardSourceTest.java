@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.peer.MissingCopyException;
+import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.PeerHealth;
+import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
@@ -13,12 +16,14 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.exec.Question;
+import io.grpc.Context;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +39,13 @@ class FailoverShardSourceTest {
     private final FakeCopy third = copy(3);
     private final Map<NodeId, FakeCopy> copies =
             Map.of(first.node, first, second.node, second, third.node, third);
+    private final PeerHealth health = new PeerHealth(new MetricRegistry());
+    private final ReadWatchdog watchdog =
+            new ReadWatchdog(
+                    node -> 0, health, node -> new CompletableFuture<>(), new MetricRegistry());
+    private final OwnerChoice choice =
+            new OwnerChoice(new NodeId(9), health, watchdog, () -> false, (shard, owner) -> false);
+    private int waited;
 
     private static FakeCopy copy(int node) {
         FakeCopy copy = new FakeCopy(node);
@@ -65,6 +77,7 @@ class FailoverShardSourceTest {
                 Optional::empty,
                 copies::get,
                 readings,
+                choice.callsOf(readings.query()),
                 Runnable::run);
     }
 
@@ -185,6 +198,7 @@ class FailoverShardSourceTest {
                                 Optional::empty,
                                 copies::get,
                                 readings,
+                                choice.callsOf(readings.query()),
                                 Runnable::run));
         assertThat(source.series(EVERY)).isEmpty();
         assertThat(readings.incomplete())
@@ -205,6 +219,7 @@ class FailoverShardSourceTest {
                                 () -> Optional.of(List.of(second.node, third.node)),
                                 copies::get,
                                 readings,
+                                choice.callsOf(readings.query()),
                                 Runnable::run));
         assertThat(source.owner()).isEqualTo(third.node);
         assertThat(readings.incomplete()).isEmpty();
@@ -275,5 +290,64 @@ class FailoverShardSourceTest {
         assertThat(first.openScans).isEqualTo(1);
         source.close();
         assertThat(first.openScans).isZero();
+    }
+
+    /** Its next calls wait until the watchdog ends them. */
+    private void freeze(FakeCopy copy, int calls) {
+        copy.onCall =
+                () -> {
+                    for (int tick = 0; copy.calls <= calls && tick < 1_000; tick++) {
+                        if (Context.current().cancellationCause() instanceof PeerException why) {
+                            throw why;
+                        }
+                        watchdog.tick();
+                        waited++;
+                    }
+                };
+    }
+
+    @Test
+    void anOwnerThatIsSilentIsReplacedAndLaterStatementsAvoidIt() {
+        freeze(first, 9);
+        ShardReadings readings = readings(true);
+
+        assertThat(settled(source(readings)).owner()).isEqualTo(second.node);
+        assertThat(settled(source(readings(true))).owner()).isEqualTo(second.node);
+
+        assertThat(first.calls).isEqualTo(1);
+        assertThat(waited).isEqualTo(5);
+        assertThat(readings.reachable(first.node)).isTrue();
+    }
+
+    @Test
+    void anOwnerThatWasSilentIsAskedAgainIfNoOtherIsWhole() {
+        freeze(first, 1);
+        second.trouble = "behind";
+        third.unreachable = true;
+
+        assertThat(settled(source(readings(true))).owner()).isEqualTo(first.node);
+        assertThat(first.calls).isEqualTo(2);
+    }
+
+    @Test
+    void ownersThatAreAwayOrMissWritesReplaceNone() {
+        freeze(first, 9);
+        health.failed(new PeerException(third.node, PeerException.Kind.TIMED_OUT, "late"));
+
+        settled(source(readings(false)).notingDebts(second.node::equals));
+
+        assertThat(first.calls).isEqualTo(1);
+        assertThat(waited).isEqualTo(42);
+    }
+
+    @Test
+    void aShardWhoseOwnersAreAllFrozenIsLeftOut() {
+        copies.values().forEach(copy -> freeze(copy, 9));
+        ShardReadings readings = readings(false);
+
+        assertThat(source(readings).series(EVERY)).isEmpty();
+
+        assertThat(readings.incomplete().get(SHARD)).endsWith("no answer in time; left out");
+        assertThat(waited).isLessThan(60);
     }
 }

@@ -47,6 +47,9 @@ final class FakeCopy implements ShardReads {
     /** Runs that a scan delivers before the node dies; -1 for all. */
     int diesAfterRuns = -1;
 
+    /** Runs at the start of each call. */
+    Runnable onCall = () -> {};
+
     int calls;
     int openScans;
 
@@ -62,6 +65,7 @@ final class FakeCopy implements ShardReads {
 
     private void check(boolean asItIs) {
         calls++;
+        onCall.run();
         if (unreachable) {
             throw new PeerException(node, PeerException.Kind.UNREACHABLE, "nobody listens");
         }

@@ -36,6 +36,7 @@ class OwnerChoiceTest {
         return new OwnerChoice(
                         new NodeId(self),
                         health,
+                        null,
                         () -> ownDiskHangs,
                         (id, owner) -> owed.contains(owner.value()))
                 .order(new ShardInfo(new ShardId(shard), owners, GRID, 1)).stream()

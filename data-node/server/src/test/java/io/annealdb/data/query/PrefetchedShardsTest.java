@@ -7,6 +7,7 @@ import com.google.common.primitives.Longs;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
@@ -41,6 +42,9 @@ class PrefetchedShardsTest {
                                     new MetricRegistry())
                             .begin(() -> "", "db"),
                     text -> text);
+    private final OwnerCalls ownerCalls =
+            OwnerChoice.unwatched(new NodeId(9), new PeerHealth(new MetricRegistry()))
+                    .callsOf(readings.query());
     private final List<FailoverShardSource> shards = new ArrayList<>();
 
     /** Each call for several shards as {@code node: shards}. */
@@ -68,6 +72,7 @@ class PrefetchedShardsTest {
                         Optional::empty,
                         copies::get,
                         readings,
+                        ownerCalls,
                         Runnable::run));
     }
 

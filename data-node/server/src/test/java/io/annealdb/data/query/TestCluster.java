@@ -105,8 +105,7 @@ final class TestCluster implements ClusterView {
                         shard -> ownTrouble,
                         this::peer,
                         health,
-                        new OwnerChoice(
-                                new NodeId(1), health, () -> false, (shard, owner) -> false),
+                        OwnerChoice.unwatched(new NodeId(1), health),
                         (database, policy, series, minTime, maxTime) -> {
                             deleted.add(new Deleted(database, series, minTime, maxTime));
                             return deleteOutcome;

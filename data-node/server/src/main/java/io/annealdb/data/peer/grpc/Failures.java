@@ -58,6 +58,9 @@ final class Failures {
             return already;
         }
         Status status = Status.fromThrowable(failure);
+        if (status.getCause() instanceof PeerException ofCancellation) {
+            return ofCancellation;
+        }
         Kind kind =
                 switch (status.getCode()) {
                     case UNAVAILABLE -> Kind.UNREACHABLE;

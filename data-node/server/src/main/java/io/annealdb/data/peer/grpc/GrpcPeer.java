@@ -48,6 +48,7 @@ import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.wire.Channels;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -70,9 +71,6 @@ final class GrpcPeer implements Peer {
     /** A node that does not answer the smallest question so long does not live. */
     private static final Duration SIGN_OF_LIFE_MAX = Duration.ofSeconds(2);
 
-    /** A peer that is silent for longer, and does not say that it lives, is given up. */
-    private static final Duration SLOW_MAX = Duration.ofSeconds(3);
-
     static final Duration NAMES_MAX = Duration.ofSeconds(30);
 
     private final NodeId self;
@@ -84,6 +82,7 @@ final class GrpcPeer implements Peer {
     private final ShortCalls shortCalls;
     private final ShortWrites shortWrites;
     private final PeerQuestions questions;
+    private final ReceivedBytes received = new ReceivedBytes();
 
     GrpcPeer(
             NodeId self,
@@ -141,19 +140,11 @@ final class GrpcPeer implements Peer {
             return place(reply -> true);
         }
 
-        /** A peer that was merely slow is asked whether it lives a second time. */
         @Override
         public void silent(Duration since) {
             if (since.compareTo(RemoteScan.SILENCE_MAX) >= 0) {
                 throw new PeerException(
                         node, Kind.TIMED_OUT, "has not said for " + since + " that it goes on");
-            }
-            try {
-                hintsForMe();
-            } catch (PeerException e) {
-                if (e.kind() != Kind.TIMED_OUT || since.compareTo(SLOW_MAX) > 0) {
-                    throw e;
-                }
             }
         }
     }
@@ -177,7 +168,12 @@ final class GrpcPeer implements Peer {
     }
 
     Channel channel() {
-        return channels.to(node, address());
+        return ClientInterceptors.intercept(channels.to(node, address()), received);
+    }
+
+    @Override
+    public long bytesReceived() {
+        return received.count();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -79,18 +80,22 @@ final class Frames implements Closeable {
     /**
      * Waits until something has come.
      *
-     * @return false if nothing has in the socket's time for that
+     * @return false if nothing has in that time
      * @throws EOFException if the other side has closed
      */
-    boolean await() throws IOException {
+    boolean await(Duration max) throws IOException {
         if (begin < end) {
             return true;
         }
+        int withinFrame = socket.getSoTimeout();
+        socket.setSoTimeout((int) max.toMillis());
         try {
             fill();
             return true;
         } catch (SocketTimeoutException e) {
             return false;
+        } finally {
+            socket.setSoTimeout(withinFrame);
         }
     }
 

@@ -40,8 +40,11 @@ public final class ShortCalls implements Closeable {
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
-    /** After so long without an answer or a sign of life the node is asked whether it lives. */
-    private static final Duration SILENCE = Duration.ofSeconds(2);
+    /** Of a pause within a frame. */
+    private static final Duration READ_MAX = Duration.ofSeconds(2);
+
+    /** How often a call that waits looks whether it is cancelled, or has waited too long. */
+    private static final Duration POLL = Duration.ofMillis(50);
 
     /** Well before the other side closes it. */
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);
@@ -84,7 +87,7 @@ public final class ShortCalls implements Closeable {
     private final Identity identity;
     private final Executor background;
     private final InstantSource clock;
-    private final Duration silence;
+    private final Duration poll;
     private final Deque<Idle> idle = new ArrayDeque<>(); // guarded by this, as all below
     private int open;
     private boolean opening;
@@ -100,7 +103,7 @@ public final class ShortCalls implements Closeable {
             Identity identity,
             Executor background,
             InstantSource clock) {
-        this(callee, tls, identity, background, clock, SILENCE);
+        this(callee, tls, identity, background, clock, POLL);
     }
 
     ShortCalls(
@@ -109,13 +112,13 @@ public final class ShortCalls implements Closeable {
             Identity identity,
             Executor background,
             InstantSource clock,
-            Duration silence) {
+            Duration poll) {
         this.callee = callee;
         this.tls = tls;
         this.identity = identity;
         this.background = background;
         this.clock = clock;
-        this.silence = silence;
+        this.poll = poll;
     }
 
     /**
@@ -155,7 +158,7 @@ public final class ShortCalls implements Closeable {
         }
 
         /**
-         * Waits for the answer, as long as the node lives.
+         * Waits for the answer, until the current context is cancelled.
          *
          * @throws IOException if there is none: the call has to be made over gRPC
          * @throws RuntimeException of {@link Callee#silent}
@@ -178,18 +181,18 @@ public final class ShortCalls implements Closeable {
             Frames frames = connection.frames;
             Duration silent = Duration.ZERO;
             while (true) {
-                if (frames.await()) {
+                if (frames.await(poll)) {
                     Optional<Frame> frame = frames.read(ANSWER_BYTES_MAX);
                     if (frame.isPresent()) {
                         return frame.get();
                     }
-                    if (Context.current().isCancelled()) {
-                        throw new IOException("nobody waits for the answer any more");
-                    }
                     silent = Duration.ZERO;
                 } else {
-                    silent = silent.plus(silence);
+                    silent = silent.plus(poll);
                     callee.silent(silent);
+                }
+                if (Context.current().isCancelled()) {
+                    throw new IOException("nobody waits for the answer any more");
                 }
             }
         }
@@ -286,7 +289,7 @@ public final class ShortCalls implements Closeable {
         Socket socket = new Socket();
         try {
             socket.connect(place.address(), (int) CONNECT_MAX.toMillis());
-            socket.setSoTimeout((int) silence.toMillis());
+            socket.setSoTimeout((int) READ_MAX.toMillis());
             boolean secured = place.tls() && tls.isPresent();
             Frames frames =
                     new Frames(secured ? tls.get().calling(socket, place.address()) : socket);

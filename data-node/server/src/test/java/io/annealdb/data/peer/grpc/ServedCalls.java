@@ -111,10 +111,14 @@ public final class ServedCalls implements Closeable {
 
     /** It, as another node reads it. */
     GrpcPeer peer() {
+        return peerAt(server.port());
+    }
+
+    GrpcPeer peerAt(int port) {
         return new GrpcPeer(
                 new NodeId(1),
                 new NodeId(2),
-                "127.0.0.1:" + server.port(),
+                "127.0.0.1:" + port,
                 channels,
                 scheduler::execute,
                 Duration.ofSeconds(10),

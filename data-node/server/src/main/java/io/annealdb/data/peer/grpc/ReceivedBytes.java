@@ -1,0 +1,36 @@
+package io.annealdb.data.peer.grpc;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts the bytes of replies as they arrive: on a slow link a whole message takes seconds. */
+final class ReceivedBytes extends ClientStreamTracer.Factory implements ClientInterceptor {
+    private final AtomicLong count = new AtomicLong();
+
+    long count() {
+        return count.get();
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        return next.newCall(method, options.withStreamTracerFactory(this));
+    }
+
+    @Override
+    public ClientStreamTracer newClientStreamTracer(
+            ClientStreamTracer.StreamInfo stream, Metadata headers) {
+        return new ClientStreamTracer() {
+            @Override
+            public void inboundWireSize(long bytes) {
+                count.addAndGet(bytes);
+            }
+        };
+    }
+}

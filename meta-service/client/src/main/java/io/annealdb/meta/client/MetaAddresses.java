@@ -81,6 +81,13 @@ final class MetaAddresses {
         preferred = address;
     }
 
+    /** Turns away from the preferred one if it is not among these, and there are any. */
+    void preferOneOf(List<String> working) {
+        if (!working.isEmpty() && !working.contains(preferred)) {
+            preferred = working.get(0);
+        }
+    }
+
     /** The next one is called first from now on, unless another has answered meanwhile. */
     synchronized void failed(String address) {
         if (address.equals(preferred)) {

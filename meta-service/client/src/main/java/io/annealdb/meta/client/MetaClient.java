@@ -21,6 +21,7 @@ import io.annealdb.proto.StatusReply;
 import io.annealdb.proto.StatusRequest;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.wire.Channels;
+import io.annealdb.wire.LivenessGuard;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -29,6 +30,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,8 +61,13 @@ public final class MetaClient implements MetaService {
 
     private static final Duration HEARTBEAT = Duration.ofMillis(900);
 
+    private static final Duration PROBE_OF_CALL = Duration.ofMillis(500);
+    private static final Duration PROBE_OF_WATCH = Duration.ofSeconds(5);
+
     private final Channels channels;
     private final MetaAddresses addresses;
+    private final MetaGuards ofCalls;
+    private final MetaGuards ofWatches;
     private final Deadline.Ticker ticker;
 
     /** The last image that was asked for, or one that a stream has made of it. */
@@ -76,6 +83,8 @@ public final class MetaClient implements MetaService {
     MetaClient(Channels channels, List<String> addresses, Deadline.Ticker ticker) {
         this.ticker = ticker;
         this.channels = channels;
+        this.ofCalls = new MetaGuards(channels, PROBE_OF_CALL);
+        this.ofWatches = new MetaGuards(channels, PROBE_OF_WATCH);
         this.addresses = new MetaAddresses(addresses);
     }
 
@@ -177,10 +186,15 @@ public final class MetaClient implements MetaService {
                             .heartbeat(request));
         }
         LivenessMerge merge = new LivenessMerge();
+        List<String> withLeader = new ArrayList<>();
         List<String> troubles = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
             try {
-                merge.add(calls.get(i).get());
+                HeartbeatReply reply = calls.get(i).get();
+                merge.add(reply);
+                if (!reply.getLeaderless()) {
+                    withLeader.add(called.get(i));
+                }
             } catch (ExecutionException e) {
                 troubles.add(called.get(i) + " (" + reason(e.getCause()) + ")");
             } catch (InterruptedException e) {
@@ -188,6 +202,7 @@ public final class MetaClient implements MetaService {
                 throw new MetaUnavailableException("interrupted while telling meta of this node");
             }
         }
+        addresses.preferOneOf(withLeader);
         return merge.result().orElseThrow(() -> nobody("hear the heartbeat", troubles, false));
     }
 
@@ -357,7 +372,8 @@ public final class MetaClient implements MetaService {
                     }
                 };
         ImageRequest request = known.request().setNewerThan(newerThan).build();
-        context.run(() -> MetaGrpc.newStub(channels.to(address)).watchImage(request, images));
+        Channel channel = addresses.all().size() > 1 ? ofWatches.to(address) : channels.to(address);
+        context.run(() -> MetaGrpc.newStub(channel).watchImage(request, images));
         return () -> {
             if (over.compareAndSet(false, true)) {
                 context.cancel(null);
@@ -365,27 +381,41 @@ public final class MetaClient implements MetaService {
         };
     }
 
-    /** Asks one meta node after the other. */
+    /**
+     * Asks one meta node after the other. One that seems frozen is left for the next; if none
+     * answers, the first of those gets all its time.
+     */
     private <A> A anyOf(String what, Function<MetaGrpc.MetaBlockingStub, A> call, boolean changes)
             throws MetaUnavailableException {
-        List<String> troubles = new ArrayList<>();
+        Map<String, String> troubles = new LinkedHashMap<>();
         boolean perhapsDone = false;
-        for (String address : addresses.inOrder()) {
+        List<String> order = new ArrayList<>(addresses.inOrder());
+        int nodes = order.size();
+        for (int at = 0; at < order.size(); at++) {
+            String address = order.get(at);
+            Channel channel = nodes > 1 && at < nodes ? ofCalls.to(address) : channels.to(address);
             try {
-                A answer = call.apply(stub(address, ATTEMPT));
+                A answer = call.apply(stub(channel, ATTEMPT));
                 addresses.answered(address);
                 return answer;
             } catch (StatusRuntimeException e) {
                 MetaUnavailableException.throwIfRefused(e);
-                troubles.add(address + " (" + reason(e) + ")");
+                troubles.put(address, address + " (" + reason(e) + ")");
                 perhapsDone |= changes && mayHaveReached(e);
+                if (LivenessGuard.hasEnded(e) && order.size() == nodes) {
+                    order.add(address);
+                }
             }
         }
-        throw nobody(what, troubles, perhapsDone);
+        throw nobody(what, List.copyOf(troubles.values()), perhapsDone);
     }
 
     private MetaGrpc.MetaBlockingStub stub(String address, Duration deadline) {
-        return MetaGrpc.newBlockingStub(channels.to(address))
+        return stub(channels.to(address), deadline);
+    }
+
+    private static MetaGrpc.MetaBlockingStub stub(Channel channel, Duration deadline) {
+        return MetaGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -1,8 +1,10 @@
 package io.annealdb.meta.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.MetaNodeInfo;
@@ -29,7 +31,9 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -284,5 +288,45 @@ class MetaClientTest {
 
         assertThat(client.hasLeader(ClusterImage.EMPTY)).isTrue();
         assertThat(client.status().getName()).isEqualTo(metas.get(2).address);
+    }
+
+    private static String address(ServerSocket frozen) {
+        return "127.0.0.1:" + frozen.getLocalPort();
+    }
+
+    /** The kernel of a frozen process accepts connections. */
+    @Test
+    void aFrozenNodeIsLeftForTheNextAndGetsAllItsTimeOnlyIfThatFails() throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+            client = new MetaClient(channels, List.of(address(frozen), metas.get(0).address));
+            client.execute(CREATE);
+            assertThat(commands()).containsExactly(1, 0, 0);
+
+            metas.get(0).failing = Status.UNAVAILABLE.withDescription("no leader");
+            executor.execute(() -> closeAtCommand(frozen, 2));
+            assertThatThrownBy(() -> client.execute(CREATE))
+                    .hasMessageContaining("no leader")
+                    .hasMessageNotContaining("does not respond");
+        }
+    }
+
+    private void closeAtCommand(ServerSocket frozen, int commands) {
+        await().until(() -> metas.get(0).commands.get() == commands);
+        assertThatCode(frozen::close).doesNotThrowAnyException();
+    }
+
+    @Test
+    void heartbeatsTurnCallsAwayFromANodeThatMissesThem() throws Exception {
+        client.execute(CREATE);
+        metas.get(0).frozen = true;
+        metas.get(2).leader = "meta-3";
+
+        await().ignoreExceptions()
+                .until(
+                        () ->
+                                !client.heartbeat(HeartbeatRequest.getDefaultInstance())
+                                        .getLeaderless());
+
+        assertThat(client.execute(CREATE).getImageVersion()).isEqualTo(2);
     }
 }

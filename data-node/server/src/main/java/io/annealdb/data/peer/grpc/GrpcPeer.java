@@ -47,6 +47,7 @@ import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.wire.Channels;
+import io.annealdb.wire.ReceivedBytes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Status;

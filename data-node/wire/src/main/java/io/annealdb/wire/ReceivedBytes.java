@@ -1,4 +1,4 @@
-package io.annealdb.data.peer.grpc;
+package io.annealdb.wire;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -10,10 +10,10 @@ import io.grpc.MethodDescriptor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the bytes of replies as they arrive: on a slow link a whole message takes seconds. */
-final class ReceivedBytes extends ClientStreamTracer.Factory implements ClientInterceptor {
+public final class ReceivedBytes extends ClientStreamTracer.Factory implements ClientInterceptor {
     private final AtomicLong count = new AtomicLong();
 
-    long count() {
+    public long count() {
         return count.get();
     }
 

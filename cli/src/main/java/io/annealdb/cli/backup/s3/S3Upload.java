@@ -2,15 +2,17 @@ package io.annealdb.cli.backup.s3;
 
 import io.annealdb.cli.backup.BackupStore;
 import io.annealdb.cli.backup.s3.S3Connection.Right;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BiFunction;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /**
  * An object on its way: what fits into one part goes at once, the rest part by part, of which one
@@ -64,28 +66,23 @@ final class S3Upload implements BackupStore.Upload {
                                             .uploadId());
         }
         int number = sent.size() + 1;
-        String tag =
-                connection.ask(
-                        Right.WRITE,
-                        client ->
-                                client.uploadPart(
-                                                of ->
-                                                        of.bucket(bucket)
-                                                                .key(key)
-                                                                .uploadId(id)
-                                                                .partNumber(number)
-                                                                .contentMD5(md5()),
-                                                body())
-                                        .eTag());
+        UploadPartRequest request =
+                UploadPartRequest.builder()
+                        .bucket(bucket)
+                        .key(key)
+                        .uploadId(id)
+                        .partNumber(number)
+                        .contentMD5(md5())
+                        .build();
+        String tag = send((client, body) -> client.uploadPart(request, body)).eTag();
         sent.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         filled = 0;
     }
 
-    private RequestBody body() {
-        return RequestBody.fromContentProvider(
-                () -> new ByteArrayInputStream(part, 0, filled),
-                filled,
-                "application/octet-stream");
+    private <T> T send(BiFunction<S3Client, RequestBody, T> request) throws IOException {
+        WatchedBody watched = new WatchedBody(part, filled, WatchedBody.STALL_MAX);
+        return connection.ask(
+                Right.WRITE, client -> watched.sendBy(body -> request.apply(client, body)));
     }
 
     /** By which the store sees whether it has received what was sent. */
@@ -102,11 +99,10 @@ final class S3Upload implements BackupStore.Upload {
     @Override
     public void finish() throws IOException {
         if (id.isEmpty()) {
-            connection.ask(
-                    Right.WRITE,
-                    client ->
+            send(
+                    (client, body) ->
                             client.putObject(
-                                    of -> of.bucket(bucket).key(key).contentMD5(md5()), body()));
+                                    of -> of.bucket(bucket).key(key).contentMD5(md5()), body));
             return;
         }
         sendPart();

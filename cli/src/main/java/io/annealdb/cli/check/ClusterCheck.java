@@ -4,11 +4,13 @@ import com.google.common.collect.Maps;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.image.repair.RepairCodec;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.HopDifferenceProto;
+import io.annealdb.proto.HopProgress;
 import io.annealdb.proto.SeriesDifferenceProto;
 import io.annealdb.repair.check.ReplicaCheck;
 import io.annealdb.repair.check.ShardCheck;
@@ -16,6 +18,8 @@ import io.annealdb.repair.check.StandingDifference;
 import io.annealdb.repair.compare.HopDifference;
 import io.annealdb.repair.compare.HopDifference.SeriesDifference;
 import io.annealdb.repair.compare.ReplicaHealth;
+import io.annealdb.repair.job.HopPhase;
+import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.ring.Hop;
@@ -41,6 +45,10 @@ public final class ClusterCheck {
     private final CheckedOwners owners;
     private final long listPointsMax;
     private final Map<ShardId, ShardListing> listings = new ConcurrentHashMap<>();
+
+    /** Why a source has had no answer from its successor: that is waited for once. */
+    private final Map<Hop, String> outOfReach = new ConcurrentHashMap<>();
+
     private final ReplicaCheck replicas = new ReplicaCheck(this::compare);
 
     private ClusterCheck(
@@ -174,8 +182,11 @@ public final class ClusterCheck {
 
     private ShardCheck check(ShardPlace place, OwnerRoots roots) {
         List<NodeId> asked = owners.of(place);
+        Map<NodeId, OwnerRoot> answers = roots.of(id(place));
         try {
-            return replicas.check(id(place), asked, roots.of(id(place)));
+            ShardCheck check = replicas.check(id(place), asked, answers);
+            boolean failedSince = check.unreachable().stream().anyMatch(answers::containsKey);
+            return failedSince && owners.haveChanged(place, asked) ? check(place, roots) : check;
         } catch (StatusRuntimeException e) {
             if (owners.haveChanged(place, asked)) {
                 return check(place, roots);
@@ -185,17 +196,31 @@ public final class ClusterCheck {
     }
 
     private HopDifference compare(ShardId shard, Hop pair) throws OwnerUnavailableException {
+        String known = outOfReach.get(pair);
+        if (known != null) {
+            throw new OwnerUnavailableException(pair.to(), known);
+        }
+        HopProgress last = dryRun(shard, pair);
+        HopReport report = RepairCodec.decode(last.getReport());
+        if (report.phase() == HopPhase.ABANDONED) {
+            if (last.getAway() != 0) {
+                outOfReach.put(pair, report.note());
+            }
+            throw new OwnerUnavailableException(pair.to(), report.note());
+        }
+        return difference(last.getDifference());
+    }
+
+    private HopProgress dryRun(ShardId shard, Hop pair) throws OwnerUnavailableException {
         try {
-            return difference(
-                    connection
-                            .data()
-                            .compare(
-                                    image.dataNode(pair.from()).orElseThrow(),
-                                    shard,
-                                    pair.to(),
-                                    listPointsMax,
-                                    message -> listing(shard).take(pair, message))
-                            .getDifference());
+            return connection
+                    .data()
+                    .compare(
+                            image.dataNode(pair.from()).orElseThrow(),
+                            shard,
+                            pair.to(),
+                            listPointsMax,
+                            message -> listing(shard).take(pair, message));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                 throw new OwnerUnavailableException(lost(shard, pair), e.getMessage(), e);

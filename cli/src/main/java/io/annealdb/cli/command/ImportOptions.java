@@ -1,6 +1,8 @@
 package io.annealdb.cli.command;
 
 import io.annealdb.cli.connect.ClusterConnection;
+import io.annealdb.cli.connect.HttpNodes;
+import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.cli.context.ExitCode;
@@ -87,12 +89,13 @@ final class ImportOptions {
             throw CommandFailure.wrongUsage("--connections and --replication are at least 1.");
         }
         try (ClusterConnection cluster = meta.connect()) {
+            InfluxHttp http = way.client(meta);
             ImportPlan plan =
                     new ImportPlan(
                             context.terminal(),
                             cluster.meta(),
-                            way.client(meta),
-                            way.nodes(cluster.image()),
+                            http,
+                            new HttpNodes(http, way.nodes(cluster.image())),
                             target.or(() -> database),
                             policy,
                             replication,

@@ -1,5 +1,6 @@
 package io.annealdb.cli.command;
 
+import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.CommandFailure;
@@ -9,7 +10,6 @@ import io.annealdb.points.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,7 +28,6 @@ final class QueryCommand implements Callable<Integer> {
     private static final String PROMPT = "> ";
 
     private final CommandContext context;
-    private InfluxHttp http;
 
     @Mixin private MetaOption meta;
     @Mixin private OutputOption output;
@@ -54,12 +53,11 @@ final class QueryCommand implements Callable<Integer> {
         if (local && !way.isNamed()) {
             throw CommandFailure.wrongUsage("--local says nothing without --http: name the node.");
         }
-        http = way.client(meta);
-        List<String> nodes = way.nodes(meta);
+        HttpNodes nodes = new HttpNodes(way.client(meta), way.nodes(meta));
         return text.isPresent() ? one(nodes, text.get()) : prompt(nodes);
     }
 
-    private int one(List<String> nodes, String influxQl) throws IOException {
+    private int one(HttpNodes nodes, String influxQl) throws IOException {
         InfluxHttp.Answer answer = ask(nodes, influxQl);
         String error = answer.error();
         if (!error.isEmpty() && !answer.json().has("results")) {
@@ -77,7 +75,7 @@ final class QueryCommand implements Callable<Integer> {
     }
 
     /** Reads statements until the end, "exit" or "quit"; "use D" changes the database. */
-    private int prompt(List<String> nodes) throws IOException {
+    private int prompt(HttpNodes nodes) throws IOException {
         BufferedReader input = new BufferedReader(SavedText.reader(context.input()));
         while (true) {
             if (context.terminal().errIsTerminal()) {
@@ -101,20 +99,12 @@ final class QueryCommand implements Callable<Integer> {
         }
     }
 
-    private InfluxHttp.Answer ask(List<String> nodes, String influxQl) throws IOException {
+    private InfluxHttp.Answer ask(HttpNodes nodes, String influxQl) throws IOException {
         Map<String, String> parameters = new LinkedHashMap<>();
         database.ifPresent(name -> parameters.put("db", name));
         if (local) {
             parameters.put("replica", "local");
         }
-        IOException last = null;
-        for (String node : nodes) {
-            try {
-                return http.query(node, influxQl, parameters);
-            } catch (IOException away) {
-                last = away;
-            }
-        }
-        throw last == null ? new IOException("the cluster has no data node yet. Start one.") : last;
+        return nodes.query(influxQl, parameters);
     }
 }

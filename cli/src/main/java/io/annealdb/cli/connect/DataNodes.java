@@ -30,7 +30,9 @@ import io.annealdb.proto.VerifyReply;
 import io.annealdb.proto.VerifyRequest;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.wire.Channels;
+import io.annealdb.wire.LivenessGuard;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -39,12 +41,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Calls to data nodes. Who does not answer in time is left out, never waited for. */
+/**
+ * Calls to data nodes. One that does not answer in time is left out; one that responds to nothing
+ * costs 15 s once, whatever is asked of it.
+ */
 public final class DataNodes {
     /** A node that has just started may have digests to make first. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
@@ -72,7 +78,13 @@ public final class DataNodes {
     /** Reading all of a large shard takes longer. */
     private static final Duration VERIFY_MAX = Duration.ofHours(2);
 
+    private static final Duration PROBE_EVERY = Duration.ofSeconds(3);
+    private static final Duration PROBE_MAX = Duration.ofSeconds(6);
+
     private final Channels channels;
+    private final Map<Target, LivenessGuard> guards = new ConcurrentHashMap<>();
+
+    private record Target(NodeId node, String address) {}
 
     public DataNodes(Channels channels) {
         this.channels = channels;
@@ -196,7 +208,17 @@ public final class DataNodes {
     }
 
     private Channel channel(DataNodeInfo node) {
-        return channels.to(node.id(), node.rpcAddress());
+        LivenessGuard guard =
+                guards.computeIfAbsent(
+                        new Target(node.id(), node.rpcAddress()),
+                        target -> new LivenessGuard(PROBE_EVERY, () -> probe(target)));
+        return ClientInterceptors.intercept(channels.to(node.id(), node.rpcAddress()), guard);
+    }
+
+    private ListenableFuture<?> probe(Target target) {
+        return DataNodeGrpc.newFutureStub(channels.at(target.node(), target.address()))
+                .withDeadlineAfter(PROBE_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .roots(RootsRequest.getDefaultInstance());
     }
 
     private DataNodeGrpc.DataNodeStub reading(DataNodeInfo node) {

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -154,22 +156,16 @@ public final class InfluxHttp {
     }
 
     private ReplyWatch watch(String address) {
-        return new ReplyWatch(address, pingEvery, () -> answersPing(address));
+        return new ReplyWatch(address, pingEvery, () -> ping(address, pingEvery).join());
     }
 
-    /** Any status will do. */
-    private boolean answersPing(String address) {
+    /** Whether it is answered in time; any status will do. */
+    CompletableFuture<Boolean> ping(String address, Duration max) {
         HttpRequest ping =
-                HttpRequest.newBuilder(uri(address, "/ping", Map.of())).timeout(pingEvery).build();
-        try {
-            client.send(ping, BodyHandlers.ofInputStream()).body().close();
-            return true;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+                HttpRequest.newBuilder(uri(address, "/ping", Map.of())).timeout(max).build();
+        return client.sendAsync(ping, BodyHandlers.discarding())
+                .handle((response, failure) -> failure == null)
+                .completeOnTimeout(false, max.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -72,7 +72,7 @@ public final class HistoryImport {
 
     private ImportReport bring(List<History.StoredShard> shards, ImportProgress progress)
             throws IOException {
-        Statements statements = new Statements(plan.http(), plan.nodes());
+        Statements statements = new Statements(plan.nodes());
         Optional<MetadataCopy> metadata =
                 source.meta()
                         .map(

@@ -1,16 +1,15 @@
 package io.annealdb.cli.transfer;
 
+import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.cli.connect.MetaNodes;
 import io.annealdb.cli.terminal.Terminal;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * What an import is to do, and through whom.
  *
- * @param nodes HTTP addresses of data nodes
  * @param database only this one; of lines that name none, theirs
  * @param policy likewise
  * @param replication of new policies; 0: that of the cluster
@@ -22,7 +21,7 @@ public record ImportPlan(
         Terminal terminal,
         MetaNodes meta,
         InfluxHttp http,
-        List<String> nodes,
+        HttpNodes nodes,
         Optional<String> database,
         Optional<String> policy,
         int replication,

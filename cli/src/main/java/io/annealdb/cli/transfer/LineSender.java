@@ -1,6 +1,7 @@
 package io.annealdb.cli.transfer;
 
 import com.google.common.util.concurrent.RateLimiter;
+import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.points.Rows;
 import io.annealdb.points.codec.RowsCodec;
@@ -49,7 +50,7 @@ final class LineSender implements PointSink, Closeable {
     private record Batch(long number, String database, String policy, byte[] lines, Rows rows) {}
 
     private final InfluxHttp http;
-    private final List<String> nodes;
+    private final HttpNodes nodes;
     private final RateLimiter rate;
     private final BlockingQueue<Batch> waiting;
     private final List<Thread> threads = new ArrayList<>();
@@ -63,9 +64,10 @@ final class LineSender implements PointSink, Closeable {
     /**
      * @param bytesPerSecond of lines; 0: as fast as they are taken
      */
-    LineSender(InfluxHttp http, List<String> nodes, int connections, long bytesPerSecond) {
+    LineSender(InfluxHttp http, HttpNodes nodes, int connections, long bytesPerSecond) {
         this.http = http;
         this.nodes = nodes;
+        nodes.pingAll();
         this.rate = RateLimiter.create(bytesPerSecond > 0 ? bytesPerSecond : Double.MAX_VALUE);
         this.waiting = new ArrayBlockingQueue<>(connections);
         for (int i = 0; i < connections; i++) {
@@ -175,7 +177,7 @@ final class LineSender implements PointSink, Closeable {
         long end = System.nanoTime() + PATIENCE.toNanos();
         long pause = 100;
         for (int node = first; ; node++) {
-            Optional<String> why = tried(batch, body, nodes.get(node % nodes.size()), parameters);
+            Optional<String> why = tried(batch, body, nodes.inTurn(node), parameters);
             if (why.isEmpty()) {
                 return node + 1;
             }
@@ -204,6 +206,7 @@ final class LineSender implements PointSink, Closeable {
             status = answer.status();
             why = answer.error();
         } catch (IOException e) {
+            nodes.failed(node);
             return Optional.of(e.getMessage());
         }
         if (status == NO_CONTENT) {

@@ -50,7 +50,7 @@ public final class LinesImport {
             read(new Reader(null, null, null));
             return Reports.ofDryRun(tally, bad, List.copyOf(notes));
         }
-        Statements statements = new Statements(plan.http(), plan.nodes());
+        Statements statements = new Statements(plan.nodes());
         if (!plan.withPoints()) {
             read(new Reader(statements, null, null));
             return Reports.ofMetadata(List.copyOf(notes));

@@ -3,6 +3,7 @@ package io.annealdb.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
@@ -60,7 +61,9 @@ class LineSenderTest {
 
     private void send() throws IOException {
         String address = "127.0.0.1:" + node.getAddress().getPort();
-        try (LineSender sender = new LineSender(new InfluxHttp(), List.of(address), 1, 0)) {
+        InfluxHttp http = new InfluxHttp();
+        try (LineSender sender =
+                new LineSender(http, new HttpNodes(http, List.of(address)), 1, 0)) {
             sender.take("db", "", row(1));
             sender.take("db", "", row(2));
             sender.finish();

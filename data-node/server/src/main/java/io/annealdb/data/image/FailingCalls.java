@@ -8,12 +8,12 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Calls to meta that run side by side while it answers. Once one has failed, one caller at a time
- * waits long for it: else the writers of a node that is cut off would take all of its threads. Any
+ * waits long for it: else the clients of a node that is cut off would take all of its threads. Any
  * thread may use it.
  */
-final class FailingCalls {
+public final class FailingCalls {
     /** One call. */
-    interface Call<T> {
+    public interface Call<T> {
         T run() throws MetaUnavailableException;
     }
 
@@ -23,7 +23,7 @@ final class FailingCalls {
     private final Lock trying = new ReentrantLock();
     private volatile MetaUnavailableException failure; // of the last call; null if it was answered
 
-    <T> T run(Call<T> call) throws MetaUnavailableException {
+    public <T> T run(Call<T> call) throws MetaUnavailableException {
         if (failure == null) {
             return attempt(call);
         }

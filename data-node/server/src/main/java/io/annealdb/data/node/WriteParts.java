@@ -100,7 +100,7 @@ final class WriteParts implements Closeable {
                         peers,
                         health,
                         around.disk()::hangs,
-                        watch::look,
+                        watch::lookBriefly,
                         new PendingCalls(config.cluster().writesPendingMax(), PENDING_BYTES_MAX),
                         around.scheduler()::beside);
         hints =

@@ -37,6 +37,9 @@ public final class PeerWatch implements Closeable {
     /** A confirmation counts if it was asked for in a later millisecond. */
     private static final Duration NEXT_MILLI = Duration.ofMillis(2);
 
+    /** Enough for a peer that has come back to answer the call under way. */
+    private static final Duration BRIEF_LOOK = Duration.ofMillis(200);
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private static final class Asked {
@@ -53,6 +56,9 @@ public final class PeerWatch implements Closeable {
 
         /** Since when it has not answered; never, if it has the last time. */
         long silentSince = NEVER;
+
+        /** Calls in a row that have timed out. */
+        int timeouts;
     }
 
     /**
@@ -175,6 +181,20 @@ public final class PeerWatch implements Closeable {
     }
 
     /**
+     * As {@link #look}, for the many writes that need a peer: one whose calls time out again and
+     * again is waited for a moment only.
+     */
+    public CompletableFuture<Void> lookBriefly(NodeId node) {
+        CompletableFuture<Void> looked = ask(node).copy();
+        synchronized (asked) {
+            if (asked.get(node).timeouts > 1) {
+                scheduler.after(BRIEF_LOOK, () -> looked.complete(null));
+            }
+        }
+        return looked;
+    }
+
+    /**
      * This node's copy of a shard is whole from now on, and may be read once the peers have
      * confirmed. They are asked at once: the owner that it replaces is about to step back.
      */
@@ -220,6 +240,7 @@ public final class PeerWatch implements Closeable {
                 () -> {
                     boolean nothing = false;
                     boolean answered = false;
+                    boolean timedOut = false;
                     try {
                         HintsWaiting waiting = peers.peer(node).hintsForMe();
                         nothing = waiting.none();
@@ -232,11 +253,13 @@ public final class PeerWatch implements Closeable {
                                                 : new Debts(waiting.debts(), image.get()));
                         health.answered(node);
                     } catch (PeerException e) {
+                        timedOut = e.kind() == PeerException.Kind.TIMED_OUT;
                         health.failed(e);
                     } finally {
                         synchronized (asked) {
                             Asked state = asked.get(node);
                             state.tried = true;
+                            state.timeouts = timedOut ? state.timeouts + 1 : 0;
                             if (answered || state.silentSince == NEVER) {
                                 state.silentSince = answered ? NEVER : began;
                             }

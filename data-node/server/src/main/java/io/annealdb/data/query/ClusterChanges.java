@@ -1,6 +1,7 @@
 package io.annealdb.data.query;
 
 import io.annealdb.data.image.ClusterView;
+import io.annealdb.data.image.FailingCalls;
 import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.meta.client.MetaService;
 import io.annealdb.meta.client.MetaUnavailableException;
@@ -19,6 +20,7 @@ final class ClusterChanges {
     private final ClusterView cluster;
     private final ImageSpread spread;
     private final InstantSource clock;
+    private final FailingCalls calls = new FailingCalls();
 
     ClusterChanges(MetaService meta, ClusterView cluster, ImageSpread spread, InstantSource clock) {
         this.spread = spread;
@@ -32,7 +34,7 @@ final class ClusterChanges {
      */
     void make(MetaCommand.Builder command) {
         try {
-            MetaReply reply = meta.execute(command.setNow(clock.millis()).build());
+            MetaReply reply = calls.run(() -> meta.execute(command.setNow(clock.millis()).build()));
             if (!reply.getError().isEmpty()) {
                 throw new QueryException(reply.getError());
             }

@@ -161,9 +161,10 @@ public final class InfluxHttp {
 
     /** Whether it is answered in time; any status will do. */
     CompletableFuture<Boolean> ping(String address, Duration max) {
-        HttpRequest ping =
-                HttpRequest.newBuilder(uri(address, "/ping", Map.of())).timeout(max).build();
-        return client.sendAsync(ping, BodyHandlers.discarding())
+        HttpRequest.Builder ping =
+                HttpRequest.newBuilder(uri(address, "/ping", Map.of())).timeout(max);
+        authorization.ifPresent(text -> ping.header("Authorization", text));
+        return client.sendAsync(ping.build(), BodyHandlers.discarding())
                 .handle((response, failure) -> failure == null)
                 .completeOnTimeout(false, max.toMillis(), TimeUnit.MILLISECONDS);
     }

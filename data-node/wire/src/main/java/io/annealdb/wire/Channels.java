@@ -173,7 +173,9 @@ public final class Channels implements Closeable {
         return NettyChannelBuilder.forTarget(target, credentials.get())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
                 .maxInboundMessageSize(WireServer.MESSAGE_BYTES_MAX)
-                // A peer that was away is tried again soon: a hint queue waits for it.
+                // Also without calls: a frozen peer accepts a connection that never gets ready, and
+                // may come back elsewhere without closing it.
+                .keepAliveWithoutCalls(true)
                 .keepAliveTime(20, TimeUnit.SECONDS)
                 .keepAliveTimeout(5, TimeUnit.SECONDS)
                 .build();

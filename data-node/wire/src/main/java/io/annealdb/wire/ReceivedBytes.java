@@ -11,10 +11,18 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the bytes of replies as they arrive: on a slow link a whole message takes seconds. */
 public final class ReceivedBytes extends ClientStreamTracer.Factory implements ClientInterceptor {
+    /** Before each message, also an empty one such as a sign of life. */
+    private static final int FRAME_BYTES = 5;
+
     private final AtomicLong count = new AtomicLong();
 
     public long count() {
         return count.get();
+    }
+
+    /** A frame that has come another way than gRPC. */
+    public void addFrame() {
+        count.addAndGet(FRAME_BYTES);
     }
 
     @Override
@@ -27,6 +35,11 @@ public final class ReceivedBytes extends ClientStreamTracer.Factory implements C
     public ClientStreamTracer newClientStreamTracer(
             ClientStreamTracer.StreamInfo stream, Metadata headers) {
         return new ClientStreamTracer() {
+            @Override
+            public void inboundMessage(int number) {
+                addFrame();
+            }
+
             @Override
             public void inboundWireSize(long bytes) {
                 count.addAndGet(bytes);

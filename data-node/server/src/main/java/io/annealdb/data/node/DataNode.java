@@ -217,7 +217,10 @@ public final class DataNode implements Closeable {
         parts.start();
         GrpcPeers peers = (GrpcPeers) parts.peers();
         opened.keep(
-                scheduler.every(KEEP_CONNECTED, () -> peers.keepConnected(parts.health()))::cancel);
+                scheduler.every(
+                                KEEP_CONNECTED,
+                                () -> peers.keepConnected(parts.health(), scheduler))
+                        ::cancel);
         SecureRandom secrets = new SecureRandom();
         ShardAnswers answers =
                 new ShardAnswers(

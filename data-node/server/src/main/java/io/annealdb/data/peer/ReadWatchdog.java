@@ -40,8 +40,26 @@ public final class ReadWatchdog {
     private static final int TICKS_BETWEEN_PROBES = 5;
 
     private static final class Silence {
-        private CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+        private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
         private volatile int ticks;
+        private volatile int probeTicks;
+
+        void tick() {
+            ticks = Math.min(ticks + 1, TICKS_MAX);
+            probeTicks++;
+        }
+
+        void probedBy(CompletableFuture<Void> latest) {
+            if (latest != probe) {
+                probeTicks = 0;
+                probe = latest;
+            }
+        }
+
+        /** A peer that was back would have answered the probe under way. */
+        boolean isBeyondDoubt() {
+            return ticks >= TICKS_TO_TIME_OUT && !probe.isDone() && probeTicks > 0;
+        }
     }
 
     private final ToLongFunction<NodeId> bytesReceived;
@@ -76,7 +94,16 @@ public final class ReadWatchdog {
         Read read = new Read(peer, replaceable);
         reads.add(read);
         read.context.addListener(ended -> reads.remove(read), Runnable::run);
+        Silence silence = silences.get(peer);
+        if (silence != null && silence.isBeyondDoubt()) {
+            read.end();
+        }
         return read.context;
+    }
+
+    /** A statement has left a silent owner for another. */
+    public void countRerouted() {
+        rerouted.inc();
     }
 
     /** Whether another owner should be preferred. */
@@ -89,8 +116,7 @@ public final class ReadWatchdog {
     public void tick() {
         silences.entrySet()
                 .removeIf(each -> each.getValue().probe.isDone() && health.live(each.getKey()));
-        silences.values()
-                .forEach(silence -> silence.ticks = Math.min(silence.ticks + 1, TICKS_MAX));
+        silences.values().forEach(Silence::tick);
         health.away().forEach(peer -> silences.putIfAbsent(peer, new Silence()));
         reads.forEach(Read::tick);
     }
@@ -124,7 +150,7 @@ public final class ReadWatchdog {
         }
 
         private void probe() {
-            silences.computeIfAbsent(peer, first -> new Silence()).probe = probe.apply(peer);
+            silences.computeIfAbsent(peer, first -> new Silence()).probedBy(probe.apply(peer));
         }
 
         private boolean hasWaitedEnough() {
@@ -135,9 +161,6 @@ public final class ReadWatchdog {
         }
 
         private void end() {
-            if (replaceable) {
-                rerouted.inc();
-            }
             Kind kind = replaceable ? Kind.REROUTED : Kind.TIMED_OUT;
             context.cancel(new PeerException(peer, kind, "no answer in time"));
         }

@@ -271,6 +271,7 @@ final class FailoverShardSource implements ShardSource {
         batch = null;
         prefetched = null;
         if (isRerouted(failure)) {
+            calls.noteRerouted();
             return; // it is asked again if the others fail
         }
         lastTrouble = "cannot be read whole: " + failure.getMessage();

@@ -3,23 +3,24 @@ package io.annealdb.data.query;
 import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.points.NodeId;
 import io.grpc.Context;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The calls of one statement to the owners of its shards. They break off when the query is to end,
  * or the {@link ReadWatchdog} finds the owner silent. A statement is rerouted from an owner once at
- * most. Any thread may use it.
+ * most. For the thread that runs the statement; any may use a {@link Scope}.
  */
 final class OwnerCalls {
     private final NodeId self;
     private final RunningQuery query;
     private final ReadWatchdog watchdog;
     private final Predicate<NodeId> lives;
-    private final Map<NodeId, Context> toReplaceable = new ConcurrentHashMap<>();
-    private final Map<NodeId, Context> toNeeded = new ConcurrentHashMap<>();
+    private final Map<NodeId, Context> toReplaceable = new HashMap<>();
+    private final Map<NodeId, Context> toNeeded = new HashMap<>();
+    private boolean rerouted;
 
     OwnerCalls(NodeId self, RunningQuery query, ReadWatchdog watchdog, Predicate<NodeId> lives) {
         this.self = self;
@@ -47,11 +48,22 @@ final class OwnerCalls {
         if (isOwn(owner)) {
             return new Scope(query.call(Context::current));
         }
-        return new Scope(
-                (replaceable ? toReplaceable : toNeeded)
-                        .computeIfAbsent(
-                                owner,
-                                peer -> query.call(() -> watchdog.watch(peer, replaceable))));
+        Map<NodeId, Context> contexts = replaceable ? toReplaceable : toNeeded;
+        Context known = contexts.get(owner);
+        // The owner may have been silent while the statement was at work elsewhere.
+        if (known == null || !replaceable && known.isCancelled() && !watchdog.isSilent(owner)) {
+            known = query.call(() -> watchdog.watch(owner, replaceable));
+            contexts.put(owner, known);
+        }
+        return new Scope(known);
+    }
+
+    /** Counts the statement, once. */
+    void noteRerouted() {
+        if (!rerouted) {
+            rerouted = true;
+            watchdog.countRerouted();
+        }
     }
 
     boolean isOwn(NodeId owner) {

@@ -71,7 +71,6 @@ class ReadWatchdogTest {
         assertThat(watchdog.isSilent(PEER)).isTrue();
         assertThat(ticks + ticksUntilEnd(needed, Kind.TIMED_OUT))
                 .isEqualTo(FIRST + ReadWatchdog.TICKS_TO_TIME_OUT);
-        assertThat(metrics.counter("query.rerouted").getCount()).isEqualTo(1);
     }
 
     @Test
@@ -110,12 +109,15 @@ class ReadWatchdogTest {
     }
 
     @Test
-    void aPeerThatHasLongBeenAwayGetsOneTickToAnswer() {
+    void aPeerThatHasLongBeenAwayGetsOneTickToAnswerEachProbe() {
         frozen = true;
         health.failed(new PeerException(PEER, Kind.TIMED_OUT, "late"));
         tick(100);
         assertThat(ticksUntilEnd(read(false), Kind.TIMED_OUT)).isEqualTo(FIRST);
 
+        assertThat(ticksUntilEnd(read(false), Kind.TIMED_OUT)).isZero();
+
+        probe.complete(null); // timed out
         Context later = read(false);
         tick(1);
         probe.complete(null);

@@ -40,9 +40,10 @@ class FailoverShardSourceTest {
     private final Map<NodeId, FakeCopy> copies =
             Map.of(first.node, first, second.node, second, third.node, third);
     private final PeerHealth health = new PeerHealth(new MetricRegistry());
+    private final MetricRegistry metrics = new MetricRegistry();
+    private final CompletableFuture<Void> probe = new CompletableFuture<>();
     private final ReadWatchdog watchdog =
-            new ReadWatchdog(
-                    node -> 0, health, node -> new CompletableFuture<>(), new MetricRegistry());
+            new ReadWatchdog(node -> 0, health, node -> probe, metrics);
     private final OwnerChoice choice =
             new OwnerChoice(new NodeId(9), health, watchdog, () -> false, (shard, owner) -> false);
     private int waited;
@@ -316,6 +317,7 @@ class FailoverShardSourceTest {
 
         assertThat(first.calls).isEqualTo(1);
         assertThat(waited).isEqualTo(5);
+        assertThat(metrics.counter("query.rerouted").getCount()).isOne();
         assertThat(readings.reachable(first.node)).isTrue();
     }
 
@@ -349,5 +351,21 @@ class FailoverShardSourceTest {
 
         assertThat(readings.incomplete().get(SHARD)).endsWith("no answer in time; left out");
         assertThat(waited).isLessThan(60);
+    }
+
+    @Test
+    void aSilenceBetweenTwoCallsOfAStatementCostsItNoShard() {
+        second.unreachable = true;
+        third.unreachable = true;
+        first.trouble = "behind";
+        FailoverShardSource source = settled(source(readings(false)));
+        for (int tick = 0; tick < 100; tick++) {
+            watchdog.tick();
+        }
+        probe.complete(null);
+        watchdog.tick();
+        freeze(first, 9);
+
+        assertThat(source.series(EVERY)).hasSize(3);
     }
 }

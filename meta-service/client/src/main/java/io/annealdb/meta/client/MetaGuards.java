@@ -1,7 +1,7 @@
 package io.annealdb.meta.client;
 
-import io.annealdb.proto.HeartbeatRequest;
 import io.annealdb.proto.MetaGrpc;
+import io.annealdb.proto.PeerRequest;
 import io.annealdb.wire.Channels;
 import io.annealdb.wire.LivenessGuard;
 import io.grpc.Channel;
@@ -35,6 +35,6 @@ final class MetaGuards {
                 () ->
                         MetaGrpc.newFutureStub(channels.at(address))
                                 .withDeadlineAfter(PROBE_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                                .heartbeat(HeartbeatRequest.getDefaultInstance()));
+                                .peer(PeerRequest.getDefaultInstance()));
     }
 }

@@ -23,6 +23,7 @@ import io.annealdb.image.repair.OrderCodec;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.AwaitImageRequest;
 import io.annealdb.proto.CurrentImageRequest;
 import io.annealdb.proto.DataNodeGrpc;
@@ -50,6 +51,7 @@ import io.annealdb.wire.Channels;
 import io.annealdb.wire.ReceivedBytes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -139,6 +141,11 @@ final class GrpcPeer implements Peer {
         @Override
         public Optional<ShortCalls.Place> find() {
             return place(reply -> true);
+        }
+
+        @Override
+        public void received() {
+            received.addFrame();
         }
 
         @Override
@@ -344,9 +351,12 @@ final class GrpcPeer implements Peer {
         return RemoteBatch.send(this, inOrder, scan);
     }
 
-    /** As {@link PeerQuestions#keepConnected}. */
-    void keepConnected() {
-        questions.keepConnected();
+    /** As {@link PeerQuestions#keepConnected}; it waits for a moment only. */
+    void keepConnected(Scheduler timers) {
+        try (Context.CancellableContext call = Context.current().withCancellation()) {
+            timers.after(SIGN_OF_LIFE_MAX, call::close);
+            call.run(questions::keepConnected);
+        }
     }
 
     /** Whether the peer knows the call, and cannot read what it asks for. */

@@ -8,6 +8,7 @@ import io.annealdb.data.peer.shortcall.ShortCalls;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.time.Scheduler;
 import io.annealdb.wire.Channels;
 import java.io.Closeable;
 import java.time.Duration;
@@ -85,7 +86,7 @@ public final class GrpcPeers implements Peers, Closeable {
      * need not go over gRPC, and closes those to nodes that were removed. To be called several
      * times a minute; it waits for the peers.
      */
-    public void keepConnected(PeerHealth health) {
+    public void keepConnected(PeerHealth health, Scheduler timers) {
         for (NodeId node : peers.keySet()) {
             if (image.get().removedNode(node).isPresent()) {
                 Optional.ofNullable(peers.remove(node)).ifPresent(known -> known.peer.close());
@@ -94,7 +95,7 @@ public final class GrpcPeers implements Peers, Closeable {
         for (DataNodeInfo node : image.get().dataNodes()) {
             if (!node.id().equals(self) && health.live(node.id())) {
                 try {
-                    known(node.id()).keepConnected();
+                    known(node.id()).keepConnected(timers);
                 } catch (PeerException e) {
                     LOG.debug("no short call to node {}", node.id(), e);
                 }

@@ -78,6 +78,9 @@ public final class ShortCalls implements Closeable {
          * @throws RuntimeException if it is not to be waited for any longer
          */
         void silent(Duration since);
+
+        /** An answer or a sign of life has come. */
+        default void received() {}
     }
 
     private record Idle(Frames frames, long sinceMillis) {}
@@ -183,6 +186,7 @@ public final class ShortCalls implements Closeable {
             while (true) {
                 if (frames.await(poll)) {
                     Optional<Frame> frame = frames.read(ANSWER_BYTES_MAX);
+                    callee.received();
                     if (frame.isPresent()) {
                         return frame.get();
                     }

@@ -1,10 +1,9 @@
 package io.annealdb.data.image;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.common.base.Stopwatch;
 import io.annealdb.meta.client.MetaUnavailableException;
 import java.time.Duration;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 
 /**
  * Calls to meta that run side by side while it answers. Once one has failed, one caller at a time
@@ -17,31 +16,46 @@ public final class FailingCalls {
         T run() throws MetaUnavailableException;
     }
 
-    /** Enough for a meta service that is back to answer the call under way. */
-    private static final Duration WAIT_AFTER_FAILURE = Duration.ofMillis(500);
+    /** An older failure says nothing of meta as it is. */
+    private static final Duration REMEMBERED = Duration.ofSeconds(30);
 
-    private final Lock trying = new ReentrantLock();
-    private volatile MetaUnavailableException failure; // of the last call; null if it was answered
+    private record Failure(MetaUnavailableException why, Stopwatch since) {}
+
+    private final MetaTurn turn = new MetaTurn();
+    private final UnaryOperator<MetaUnavailableException> notSent;
+    private volatile Failure failure; // of the last call; null if it was answered
+
+    /**
+     * @param notSent makes of the last failure that of a call which is not made
+     */
+    public FailingCalls(UnaryOperator<MetaUnavailableException> notSent) {
+        this.notSent = notSent;
+    }
 
     public <T> T run(Call<T> call) throws MetaUnavailableException {
-        if (failure == null) {
+        if (recentFailure() == null) {
             return attempt(call);
         }
-        boolean inTurn = Uninterruptibles.tryLockUninterruptibly(trying, WAIT_AFTER_FAILURE);
+        boolean inTurn = turn.tryTake();
         try {
-            MetaUnavailableException last = failure;
+            MetaUnavailableException last = recentFailure();
             if (last != null) {
                 if (!inTurn) {
-                    throw last;
+                    throw notSent.apply(last);
                 }
                 return attempt(call);
             }
         } finally {
             if (inTurn) {
-                trying.unlock();
+                turn.release();
             }
         }
         return attempt(call);
+    }
+
+    private MetaUnavailableException recentFailure() {
+        Failure last = failure;
+        return last == null || last.since.elapsed().compareTo(REMEMBERED) > 0 ? null : last.why;
     }
 
     private <T> T attempt(Call<T> call) throws MetaUnavailableException {
@@ -50,7 +64,7 @@ public final class FailingCalls {
             failure = null;
             return answer;
         } catch (MetaUnavailableException e) {
-            failure = e;
+            failure = new Failure(e, Stopwatch.createStarted());
             throw e;
         }
     }

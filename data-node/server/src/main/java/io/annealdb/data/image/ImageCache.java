@@ -63,7 +63,7 @@ public final class ImageCache implements ClusterView, Closeable {
     private final Monitor advancing = new Monitor();
     private final AtomicBoolean asking = new AtomicBoolean();
     private final SharedQuestion newest;
-    private final FailingCalls ensuring = new FailingCalls();
+    private final FailingCalls ensuring = new FailingCalls(last -> last);
     private volatile ClusterImage image;
     private volatile boolean metaAway;
     private volatile Set<NodeId> livingByMeta = Set.of();

@@ -1,11 +1,7 @@
 package io.annealdb.data.image;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.grpc.Context;
-import java.time.Duration;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A question to meta whose answer serves all who asked before it was sent: so many calls at once
@@ -17,12 +13,9 @@ final class SharedQuestion {
         void ask() throws MetaUnavailableException;
     }
 
-    /** Enough for a meta service that is back to answer the question under way. */
-    private static final Duration WAIT_AFTER_FAILURE = Duration.ofSeconds(1);
-
     private final Question question;
     private volatile long begun;
-    private final Lock turn = new ReentrantLock();
+    private final MetaTurn turn = new MetaTurn();
     private long ended; // written in one's turn, as is the failure
     private volatile MetaUnavailableException failure; // of the last one; null if it was answered
 
@@ -45,15 +38,15 @@ final class SharedQuestion {
                 throw failure;
             }
         } finally {
-            turn.unlock();
+            turn.release();
         }
     }
 
     private void awaitTurn() throws MetaUnavailableException {
         MetaUnavailableException last = failure;
         if (last == null) {
-            turn.lock();
-        } else if (!Uninterruptibles.tryLockUninterruptibly(turn, WAIT_AFTER_FAILURE)) {
+            turn.take();
+        } else if (!turn.tryTake()) {
             throw last;
         }
     }

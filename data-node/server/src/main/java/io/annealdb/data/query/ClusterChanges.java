@@ -20,7 +20,13 @@ final class ClusterChanges {
     private final ClusterView cluster;
     private final ImageSpread spread;
     private final InstantSource clock;
-    private final FailingCalls calls = new FailingCalls();
+    private final FailingCalls calls =
+            new FailingCalls(
+                    last ->
+                            new MetaUnavailableException(
+                                    "Not sent: meta has not answered the previous change, and another"
+                                            + " waits for it. Nothing was changed; try again, and see"
+                                            + " anneal status."));
 
     ClusterChanges(MetaService meta, ClusterView cluster, ImageSpread spread, InstantSource clock) {
         this.spread = spread;

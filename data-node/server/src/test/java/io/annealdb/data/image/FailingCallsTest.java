@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class FailingCallsTest {
-    private final FailingCalls calls = new FailingCalls();
+    private final FailingCalls calls = new FailingCalls(last -> last);
     private final CountDownLatch answer = new CountDownLatch(1);
 
     private FutureTask<String> blockedCall() throws InterruptedException {

@@ -99,6 +99,7 @@ final class QueryEndpoint implements Endpoint {
             QueryRequest request = request(form, exchange.access());
             Supplier<String> shown = shown(statements, form);
             if (form.get("async").equals("true")) {
+                refuseIfStale(statements, exchange);
                 String sender = exchange.sender();
                 helpers.execute(
                         () -> runUnread(statements, shown, request, exchange.id(), sender, audit));
@@ -112,6 +113,7 @@ final class QueryEndpoint implements Endpoint {
                             : exchange.clientGone();
             try (QueryLine.Turn turn = line.await(statements);
                     RunningQuery running = begin(statements, shown, request)) {
+                refuseIfStale(statements, exchange);
                 running.askedBy(exchange.access().user(), exchange.sender());
                 exchange.onBroken(running::cancel);
                 turn.cancelWhen(abandoned, running::cancel);
@@ -141,6 +143,22 @@ final class QueryEndpoint implements Endpoint {
                 format.end();
                 format.finish();
             }
+        }
+    }
+
+    /**
+     * Its client has probably made the change through another node, perhaps hours ago: a second
+     * DELETE or DROP would take what was written since.
+     */
+    private void refuseIfStale(List<Statement> statements, Exchange exchange) throws IOException {
+        if (Iterables.any(statements, Statement::changes)
+                && line.followsPause()
+                && exchange.clientGone().getAsBoolean()) {
+            LOG.warn(
+                    "A change from {} is not made: this node was frozen, and the client has gone.",
+                    exchange.sender());
+            throw new Refusal(
+                    503, "this node was frozen, and the connection is closed; send it again");
         }
     }
 

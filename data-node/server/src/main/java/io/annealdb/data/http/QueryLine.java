@@ -1,5 +1,6 @@
 package io.annealdb.data.http;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.Iterables;
 import io.annealdb.query.ast.ServerStatement;
 import io.annealdb.query.ast.ShowStatement;
@@ -28,6 +29,7 @@ final class QueryLine {
     private final Semaphore places;
 
     private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final Pauses pauses = new Pauses(Ticker.systemTicker());
     private final int most;
     private final AtomicInteger come = new AtomicInteger();
 
@@ -173,6 +175,7 @@ final class QueryLine {
      * whose clients have gone.
      */
     void checkClients() {
+        pauses.tick();
         for (Running query : running) {
             query.cancelIfAbandoned();
             if (query.suspendBlocked()) {
@@ -205,6 +208,11 @@ final class QueryLine {
         Running query = new Running(waits);
         running.add(query);
         return query;
+    }
+
+    /** Whether requests may have waited for long before this process could read them. */
+    boolean followsPause() {
+        return pauses.wasRecent();
     }
 
     /** Whether they only show queries or end them, and so must not wait for these. */

@@ -2,12 +2,14 @@ package io.annealdb.data.hint;
 
 import com.codahale.metrics.MetricFilter;
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.collect.Iterables;
 import io.annealdb.data.hint.HintQueue.DamageListener;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.HintsWaiting;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
+import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.disk.Directory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,6 +38,9 @@ public final class HintQueues implements Closeable {
     private static final String UNASSIGNED = FOLDER + "/unassigned";
     private static final long SEGMENT_BYTES = 8L << 20;
 
+    /** Fewer hints than this are not what fills a disk. */
+    private static final long FEW_BYTES = 2 * SEGMENT_BYTES;
+
     /** Is notified when there is something to deliver. */
     interface Listener {
         void appended(NodeId node, HintQueue queue);
@@ -45,6 +50,7 @@ public final class HintQueues implements Closeable {
 
     private final Directory directory;
     private final long bytesMax;
+    private final StorageLimits limits;
     private final ClusterView cluster;
     private final DebtLedger debts;
     private final InstantSource clock;
@@ -63,6 +69,7 @@ public final class HintQueues implements Closeable {
     public HintQueues(
             Directory directory,
             HintSettings settings,
+            StorageLimits limits,
             ClusterView cluster,
             DebtLedger debts,
             InstantSource clock,
@@ -70,6 +77,7 @@ public final class HintQueues implements Closeable {
             throws IOException {
         this.directory = directory;
         this.bytesMax = settings.bytesMax();
+        this.limits = limits;
         this.cluster = cluster;
         this.debts = debts;
         this.clock = clock;
@@ -161,11 +169,13 @@ public final class HintQueues implements Closeable {
         listener = Optional.of(sender);
     }
 
-    /** As {@link HintQueue#append(List)}. */
+    /** As {@link HintQueue#append(List)}; no rows while hints crowd the disk. */
     int append(NodeId node, List<Hint> hints) throws IOException {
         HintQueue queue = queue(node);
         try {
-            return queue.append(hints);
+            int firstRows = Iterables.indexOf(hints, Hint::hasRows);
+            return queue.append(
+                    firstRows >= 0 && crowdDisk() ? hints.subList(0, firstRows) : hints);
         } finally {
             listener.ifPresent(sender -> sender.appended(node, queue));
         }
@@ -175,6 +185,22 @@ public final class HintQueues implements Closeable {
     void appendUnassigned(Hint hint) throws IOException, HintQueueFullException {
         unassigned.append(hint);
         listener.ifPresent(Listener::appendedUnassigned);
+    }
+
+    /**
+     * Whether they take more of the disk than is left. A full disk would make this node refuse all
+     * writes, and it may be the last one that lives.
+     */
+    boolean crowdDisk() throws IOException {
+        long bytes = unassigned.bytes();
+        for (HintQueue queue : queues().values()) {
+            bytes += queue.bytes();
+        }
+        if (bytes <= FEW_BYTES) {
+            return false;
+        }
+        Directory.Space space = directory.space();
+        return bytes > space.freeBytes() - limits.reserve(space.totalBytes());
     }
 
     /** To be called now and then: what was dropped may be back, and nodes may have been removed. */

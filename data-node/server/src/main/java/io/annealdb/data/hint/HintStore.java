@@ -224,7 +224,7 @@ public final class HintStore implements MissedWrites {
 
     @Override
     public boolean keepUnassigned(long databaseId, String policy, Rows rows) throws IOException {
-        if (!enabled) {
+        if (!enabled || queues.crowdDisk()) {
             return false;
         }
         try {

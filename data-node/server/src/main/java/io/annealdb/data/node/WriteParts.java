@@ -66,6 +66,7 @@ final class WriteParts implements Closeable {
                 new HintQueues(
                         around.directory(),
                         config.hintedHandoff(),
+                        config.data().limits(),
                         images,
                         debts,
                         around.clock()::confirmed,

@@ -65,7 +65,8 @@ public final class UnassignedPoints implements UnassignedResolver {
         }
         Mapped mapped = ShardMapper.map(policy.get(), rows, now);
         if (!mapped.missing().isEmpty()) {
-            List<NodeId> living = image.dataNodes().stream().map(node -> node.id()).toList();
+            List<NodeId> living =
+                    image.dataNodes().stream().map(node -> node.id()).filter(link::live).toList();
             image =
                     images.ensureGroups(
                             database.get().name(), policyName, mapped.missing(), living);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.WriteOutcome;
+import io.annealdb.points.NodeId;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
@@ -13,7 +14,9 @@ import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.StorageLimits;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -147,5 +150,26 @@ class FullDiskTest {
         cluster.crash(1);
         cluster.start(1);
         assertThat(owedBy(1)).containsOnly(1);
+    }
+
+    @Test
+    void hintsForOwnersThatAreDownLeaveTheLastOneRoomForItsOwnCopy() throws Exception {
+        cluster.stop(2);
+        cluster.stop(3);
+        cluster.disk(1).fillUpAfter(130 << 20);
+        Random random = new Random(1);
+        byte[] noise = new byte[50_000];
+
+        for (int write = 0; write < 400; write++) {
+            random.nextBytes(noise);
+            String text = Base64.getEncoder().encodeToString(noise);
+            String line = "m s=\"" + text + "\" " + (T0 + write);
+            assertThat(write(1, Consistency.ONE, line)).isEqualTo(WRITTEN);
+            cluster.time.pass(Duration.ofMillis(10));
+        }
+
+        assertThat(cluster.node(1).calls().hintsFor(new NodeId(2)).bytes())
+                .isBetween(8L << 20, 15L << 20);
+        assertThat(owedBy(1)).contains(2, 3);
     }
 }

@@ -85,6 +85,7 @@ public final class ContinuousQueries implements Closeable {
     private final InstantSource clock;
     private final InstantSource paced;
     private final InstantSource steady;
+    private final OutageWait outage;
     private final Counter done;
     private final Counter failed;
 
@@ -150,6 +151,7 @@ public final class ContinuousQueries implements Closeable {
         this.clock = clock;
         this.paced = paced;
         this.steady = steady;
+        this.outage = new OutageWait(cluster);
         this.done = metrics.counter("cq.ok");
         this.failed = metrics.counter("cq.fail");
     }
@@ -162,7 +164,7 @@ public final class ContinuousQueries implements Closeable {
     }
 
     private void look() {
-        if (superseded.getAsBoolean()) {
+        if (superseded.getAsBoolean() || outage.holdsBack(steady.instant())) {
             return;
         }
         repeat();

@@ -23,6 +23,16 @@ public interface ClusterView {
         return "";
     }
 
+    /** Whether the last heartbeat has found no meta node that knows a leader. */
+    default boolean metaIsAway() {
+        return false;
+    }
+
+    /** Whether a living node keeps acknowledged points that have no shard yet, as meta says. */
+    default boolean hasUnassignedPoints() {
+        return false;
+    }
+
     /** The data nodes that meta has just called alive; none while it does not answer. */
     default Set<NodeId> livingByMeta() {
         return Set.of();

@@ -55,6 +55,9 @@ public final class ImageCache implements ClusterView, Closeable {
 
     private static final Duration WRITE_AGAIN = Duration.ofSeconds(10);
 
+    /** Among the nodes that hints wait for: points that have no shard group yet. */
+    private static final int UNASSIGNED = 0;
+
     private final KeptImage kept;
     private final MetaService meta;
     private final Scheduler scheduler;
@@ -306,9 +309,19 @@ public final class ImageCache implements ClusterView, Closeable {
         return asMetaSeesThem.stream()
                 .filter(node -> node.getNodeId() == holder.value())
                 .flatMap(node -> node.getHintedList().stream())
-                .filter(node -> node > 0) // 0: points that have no shard group yet
+                .filter(node -> node != UNASSIGNED)
                 .map(NodeId::new)
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean metaIsAway() {
+        return metaAway;
+    }
+
+    @Override
+    public boolean hasUnassignedPoints() {
+        return asMetaSeesThem.stream().anyMatch(node -> node.getHintedList().contains(UNASSIGNED));
     }
 
     @Override

@@ -66,6 +66,8 @@ class ContinuousQueriesTest {
     private Duration jumped = Duration.ZERO;
 
     private boolean owed;
+    private boolean metaAway;
+    private boolean unassigned;
     private RuntimeException failure;
     private Runnable during = () -> {};
 
@@ -73,7 +75,7 @@ class ContinuousQueriesTest {
     private final class Node implements ClusterView, Statements {
         boolean dead;
         Set<NodeId> living = Set.of();
-        final CutMeta cut = new CutMeta(meta, () -> dead);
+        final CutMeta cut = new CutMeta(meta, () -> dead || metaAway);
         final PeerHealth health = new PeerHealth(new MetricRegistry());
         final ContinuousQueries queries;
 
@@ -102,6 +104,16 @@ class ContinuousQueriesTest {
             } catch (MetaUnavailableException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        @Override
+        public boolean metaIsAway() {
+            return metaAway;
+        }
+
+        @Override
+        public boolean hasUnassignedPoints() {
+            return unassigned;
         }
 
         @Override
@@ -267,6 +279,33 @@ class ContinuousQueriesTest {
             other.health.failed(
                     new PeerException(new NodeId(id), PeerException.Kind.UNREACHABLE, "gone"));
         }
+    }
+
+    @Test
+    void theRunOverAnOutageOfMetaWaitsForThePointsThatHadNoShard() {
+        time.pass(Duration.ofSeconds(70));
+        runs.clear();
+        metaAway = true;
+        time.pass(Duration.ofMinutes(10));
+        metaAway = false;
+        time.pass(Duration.ofSeconds(50));
+        unassigned = true;
+        time.pass(Duration.ofSeconds(190));
+        assertThat(runs).isEmpty();
+
+        unassigned = false;
+        time.pass(Duration.ofSeconds(10));
+
+        assertThat(runs).containsExactly("13:01-13:15");
+    }
+
+    @Test
+    void pointsThatNeverGetAShardHoldRunsBackForHalfAnHour() {
+        unassigned = true;
+        time.pass(Duration.ofMinutes(29));
+        assertThat(runs).isEmpty();
+        time.pass(Duration.ofMinutes(2));
+        assertThat(runs).isNotEmpty();
     }
 
     @Test

@@ -94,7 +94,15 @@ public final class MetaSettings {
                             ValueKind.TEXT,
                             "",
                             "With it operators may log in by a token (`anneal token`): the same"
-                                    + " as [http] shared-secret of the data nodes."));
+                                    + " as [http] shared-secret of the data nodes."),
+                    new ConfigKey(
+                            "shard-precreation",
+                            "advance-period",
+                            ValueKind.DURATION,
+                            "30m",
+                            "So long before its begin a shard group is made: for at least so long"
+                                    + " writes go on while no meta node answers. A data node that"
+                                    + " joins gets no shards of the groups that are made already."));
 
     public static final List<ConfigKey> KEYS =
             Stream.of(OWN_KEYS, AntiEntropyKeys.KEYS, TlsKeys.ALL).flatMap(List::stream).toList();
@@ -124,6 +132,7 @@ public final class MetaSettings {
                 values.count("meta.default-replication"),
                 AntiEntropyKeys.of(values),
                 values.duration("meta.drop-grace"),
+                values.duration("shard-precreation.advance-period"),
                 values.text("meta.shared-secret"),
                 ListenDefault.namesOthers(
                         Stream.concat(

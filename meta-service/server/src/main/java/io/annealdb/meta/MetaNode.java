@@ -334,6 +334,7 @@ public final class MetaNode implements Closeable {
                 changes,
                 config.defaultReplication(),
                 config.antiEntropy(),
+                config.groupsAhead(),
                 seams.clock(),
                 seams.random(),
                 seams.scheduler());

@@ -16,6 +16,7 @@ import java.util.List;
  * @param defaultReplication of a policy that names none; 0: min(3, data nodes)
  * @param antiEntropy how background repair is set in a cluster that this node founds
  * @param dropGrace so long what is dropped can be brought back; zero: it goes at once
+ * @param groupsAhead so long before its begin a shard group is made
  * @param sharedSecret signs the tokens of operators; empty: none is taken
  * @param addressed whether it names an address of this node for others, to bind or to advertise
  */
@@ -28,8 +29,12 @@ public record MetaNodeConfig(
         int defaultReplication,
         RepairConfig antiEntropy,
         Duration dropGrace,
+        Duration groupsAhead,
         String sharedSecret,
         boolean addressed) {
+    /** As in InfluxDB. */
+    private static final Duration GROUPS_AHEAD = Duration.ofMinutes(30);
+
     public MetaNodeConfig {
         peers = List.copyOf(peers);
         Address.check(operatorBind);
@@ -66,6 +71,7 @@ public record MetaNodeConfig(
                 defaultReplication,
                 antiEntropy,
                 dropGrace,
+                GROUPS_AHEAD,
                 "",
                 true);
     }

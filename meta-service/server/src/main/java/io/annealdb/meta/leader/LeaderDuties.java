@@ -40,9 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class LeaderDuties implements Leadership.Listener, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDuties.class);
 
-    /** How long before its begin a group is made, as in InfluxDB. */
-    private static final Duration AHEAD = Duration.ofMinutes(30);
-
     private static final Duration TICK = Duration.ofSeconds(5);
 
     /** How long a cluster without data nodes waits for all its founders. */
@@ -60,6 +57,7 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
     private final MemberChanges members;
     private final int defaultReplication;
     private final RepairConfig antiEntropy;
+    private final Duration groupsAhead;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Scheduler scheduler;
@@ -79,6 +77,7 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
             MemberChanges members,
             int defaultReplication,
             RepairConfig antiEntropy,
+            Duration groupsAhead,
             InstantSource clock,
             RandomGenerator random,
             Scheduler scheduler) {
@@ -90,6 +89,7 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
         this.members = members;
         this.defaultReplication = defaultReplication;
         this.antiEntropy = antiEntropy;
+        this.groupsAhead = groupsAhead;
         this.clock = clock;
         this.random = random;
         this.scheduler = scheduler;
@@ -213,7 +213,7 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
                             command()
                                     .setCreateNextGroups(
                                             CreateNextGroups.newBuilder()
-                                                    .setAhead(AHEAD.toNanos())
+                                                    .setAhead(groupsAhead.toNanos())
                                                     .addAllLiving(
                                                             liveness.forNewShards(
                                                                     log.image(), List.of()))));

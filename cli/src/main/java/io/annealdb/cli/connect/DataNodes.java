@@ -211,7 +211,11 @@ public final class DataNodes {
         LivenessGuard guard =
                 guards.computeIfAbsent(
                         new Target(node.id(), node.rpcAddress()),
-                        target -> new LivenessGuard(PROBE_EVERY, () -> probe(target)));
+                        target ->
+                                new LivenessGuard(
+                                        PROBE_EVERY,
+                                        () -> probe(target),
+                                        () -> channels.bytesReceived(target.address())));
         return ClientInterceptors.intercept(channels.to(node.id(), node.rpcAddress()), guard);
     }
 

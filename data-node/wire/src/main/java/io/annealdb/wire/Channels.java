@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -36,6 +37,7 @@ public final class Channels implements Closeable {
     private final List<ClientInterceptor> interceptors;
     private final RefusalLog refusals = new RefusalLog("gRPC");
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
+    private final Map<String, AtomicLong> received = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /** Of a command alone, by address; null for a node. */
@@ -124,6 +126,15 @@ public final class Channels implements Closeable {
         return only(Addressee.metaNode(name), address, at(address));
     }
 
+    /** From an address so far, but for light calls; it grows as long as the node responds. */
+    public long bytesReceived(String address) {
+        return counter(address).get();
+    }
+
+    private AtomicLong counter(String address) {
+        return received.computeIfAbsent(address, first -> new AtomicLong());
+    }
+
     private Channel only(String node, String address, Channel channel) {
         return ClientInterceptors.intercept(
                 channel, new Addressee(node, why -> misdirected(address, why)));
@@ -172,6 +183,7 @@ public final class Channels implements Closeable {
                 "dns:///" + address.replace("%", "%25").replace("[", "%5B").replace("]", "%5D");
         return NettyChannelBuilder.forTarget(target, credentials.get())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
+                .withOption(ChannelOption.RECVBUF_ALLOCATOR, ReceivedBytes.into(counter(address)))
                 .maxInboundMessageSize(WireServer.MESSAGE_BYTES_MAX)
                 // Also without calls: a frozen peer accepts a connection that never gets ready, and
                 // may come back elsewhere without closing it.

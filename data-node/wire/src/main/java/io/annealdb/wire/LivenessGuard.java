@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +45,7 @@ public final class LivenessGuard implements ClientInterceptor {
 
     private final Executor afterPause;
     private final Supplier<ListenableFuture<?>> probe;
-    private final ReceivedBytes received = new ReceivedBytes();
+    private final LongSupplier received;
     private final Set<GuardedCall<?, ?>> open = new HashSet<>(); // guarded by this, as all below
     private boolean watching;
     private boolean silent;
@@ -52,19 +53,23 @@ public final class LivenessGuard implements ClientInterceptor {
 
     /**
      * @param probe a cheap call with a deadline, not through this guard; it does not block
+     * @param received as {@link Channels#bytesReceived}
      */
-    public LivenessGuard(Duration pause, Supplier<ListenableFuture<?>> probe) {
+    public LivenessGuard(
+            Duration pause, Supplier<ListenableFuture<?>> probe, LongSupplier received) {
         this(
                 task ->
                         CompletableFuture.delayedExecutor(
                                         pause.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                                 .execute(task),
-                probe);
+                probe,
+                received);
     }
 
-    LivenessGuard(Executor afterPause, Supplier<ListenableFuture<?>> probe) {
+    LivenessGuard(Executor afterPause, Supplier<ListenableFuture<?>> probe, LongSupplier received) {
         this.afterPause = afterPause;
         this.probe = probe;
+        this.received = received;
     }
 
     /** Whether a call has failed by such a guard. */
@@ -77,9 +82,7 @@ public final class LivenessGuard implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(
             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        return refuses()
-                ? new RefusedCall<>()
-                : new GuardedCall<>(received.interceptCall(method, options, next));
+        return refuses() ? new RefusedCall<>() : new GuardedCall<>(next.newCall(method, options));
     }
 
     private synchronized boolean refuses() {
@@ -115,7 +118,7 @@ public final class LivenessGuard implements ClientInterceptor {
     }
 
     private void probe(int attempt) {
-        long before = received.count();
+        long before = received.getAsLong();
         Futures.addCallback(
                 probe.get(),
                 new FutureCallback<Object>() {
@@ -128,7 +131,7 @@ public final class LivenessGuard implements ClientInterceptor {
                     public void onFailure(Throwable failure) {
                         Status.Code code = Status.fromThrowable(failure).getCode();
                         boolean timedOut = code == Status.Code.DEADLINE_EXCEEDED;
-                        if (received.count() != before
+                        if (received.getAsLong() != before
                                 || !timedOut && code != Status.Code.UNAVAILABLE) {
                             pause();
                         } else if (attempt < PROBES || endCalls(timedOut)) {

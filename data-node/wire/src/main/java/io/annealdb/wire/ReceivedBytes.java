@@ -1,49 +1,53 @@
 package io.annealdb.wire;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ClientStreamTracer;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
+import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.util.UncheckedBooleanSupplier;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the bytes of replies as they arrive: on a slow link a whole message takes seconds. */
-public final class ReceivedBytes extends ClientStreamTracer.Factory implements ClientInterceptor {
-    /** Before each message, also an empty one such as a sign of life. */
-    private static final int FRAME_BYTES = 5;
+/**
+ * Counts what is read from a socket. gRPC itself shows only what a call has asked for; on a slow
+ * link a stream that nobody reads yet may be all that arrives for many seconds.
+ */
+final class ReceivedBytes extends AdaptiveRecvByteBufAllocator {
+    /** Netty's own for sockets. */
+    private static final int READS_IN_A_ROW = 16;
 
-    private final AtomicLong count = new AtomicLong();
+    private final AtomicLong count;
 
-    public long count() {
-        return count.get();
+    /** Typed so that no caller loads Netty's classes before it makes a channel. */
+    static RecvByteBufAllocator into(AtomicLong count) {
+        return new ReceivedBytes(count);
     }
 
-    /** A frame that has come another way than gRPC. */
-    public void addFrame() {
-        count.addAndGet(FRAME_BYTES);
+    private ReceivedBytes(AtomicLong count) {
+        this.count = count;
+        maxMessagesPerRead(READS_IN_A_ROW);
     }
 
     @Override
-    public <Q, R> ClientCall<Q, R> interceptCall(
-            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        return next.newCall(method, options.withStreamTracerFactory(this));
+    @SuppressWarnings("deprecation") // Netty's signature
+    public Handle newHandle() {
+        return new Counting((ExtendedHandle) super.newHandle());
     }
 
-    @Override
-    public ClientStreamTracer newClientStreamTracer(
-            ClientStreamTracer.StreamInfo stream, Metadata headers) {
-        return new ClientStreamTracer() {
-            @Override
-            public void inboundMessage(int number) {
-                addFrame();
-            }
+    private final class Counting extends DelegatingHandle implements ExtendedHandle {
+        private final ExtendedHandle reads;
 
-            @Override
-            public void inboundWireSize(long bytes) {
-                count.addAndGet(bytes);
-            }
-        };
+        Counting(ExtendedHandle reads) {
+            super(reads);
+            this.reads = reads;
+        }
+
+        @Override
+        public void lastBytesRead(int bytes) {
+            count.addAndGet(Math.max(0, bytes));
+            super.lastBytesRead(bytes);
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier maybeMore) {
+            return reads.continueReading(maybeMore);
+        }
     }
 }

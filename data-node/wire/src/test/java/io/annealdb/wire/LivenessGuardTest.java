@@ -8,7 +8,6 @@ import io.annealdb.proto.RootsRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -24,6 +23,7 @@ class LivenessGuardTest {
     private final Queue<Runnable> pauses = new ArrayDeque<>();
     private final Queue<SettableFuture<Object>> probes = new ArrayDeque<>();
     private final List<Unanswered<?, ?>> sent = new ArrayList<>();
+    private long received;
     private final LivenessGuard guard =
             new LivenessGuard(
                     pauses::add,
@@ -31,13 +31,14 @@ class LivenessGuardTest {
                         SettableFuture<Object> probe = SettableFuture.create();
                         probes.add(probe);
                         return probe;
-                    });
+                    },
+                    () -> this.received);
     private final Channel node =
             new Channel() {
                 @Override
                 public <Q, R> ClientCall<Q, R> newCall(
                         MethodDescriptor<Q, R> method, CallOptions options) {
-                    Unanswered<Q, R> call = new Unanswered<>(options);
+                    Unanswered<Q, R> call = new Unanswered<>();
                     sent.add(call);
                     return call;
                 }
@@ -49,12 +50,7 @@ class LivenessGuardTest {
             };
 
     private static final class Unanswered<Q, R> extends ClientCall<Q, R> {
-        private final ClientStreamTracer tracer;
         private Listener<R> listener;
-
-        Unanswered(CallOptions options) {
-            tracer = options.getStreamTracerFactories().get(0).newClientStreamTracer(null, null);
-        }
 
         @Override
         public void start(Listener<R> responses, Metadata headers) {
@@ -121,7 +117,7 @@ class LivenessGuardTest {
 
             pauses.remove().run();
             failProbe(Status.DEADLINE_EXCEEDED);
-            sent.get(0).tracer.inboundWireSize(1);
+            received++;
             failProbe(Status.DEADLINE_EXCEEDED);
         }
         assertThat(call).isNotDone();

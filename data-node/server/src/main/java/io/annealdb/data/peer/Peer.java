@@ -218,7 +218,7 @@ public interface Peer extends ShardReads {
         return status();
     }
 
-    /** Of replies to reads and probes, so far; it grows as long as the peer responds. */
+    /** So far, at least; it grows as long as the peer responds. */
     default long bytesReceived() {
         return 0;
     }

@@ -35,6 +35,7 @@ final class MetaGuards {
                 () ->
                         MetaGrpc.newFutureStub(channels.at(address))
                                 .withDeadlineAfter(PROBE_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                                .peer(PeerRequest.getDefaultInstance()));
+                                .peer(PeerRequest.getDefaultInstance()),
+                () -> channels.bytesReceived(address));
     }
 }

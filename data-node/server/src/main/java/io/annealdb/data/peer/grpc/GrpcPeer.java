@@ -48,9 +48,7 @@ import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.wire.Channels;
-import io.annealdb.wire.ReceivedBytes;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -62,6 +60,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -85,7 +84,7 @@ final class GrpcPeer implements Peer {
     private final ShortCalls shortCalls;
     private final ShortWrites shortWrites;
     private final PeerQuestions questions;
-    private final ReceivedBytes received = new ReceivedBytes();
+    private final AtomicLong shortReplies = new AtomicLong();
 
     GrpcPeer(
             NodeId self,
@@ -145,7 +144,7 @@ final class GrpcPeer implements Peer {
 
         @Override
         public void received() {
-            received.addFrame();
+            shortReplies.incrementAndGet();
         }
 
         @Override
@@ -176,12 +175,12 @@ final class GrpcPeer implements Peer {
     }
 
     Channel channel() {
-        return ClientInterceptors.intercept(channels.to(node, address()), received);
+        return channels.to(node, address());
     }
 
     @Override
     public long bytesReceived() {
-        return received.count();
+        return channels.bytesReceived(address) + shortReplies.get();
     }
 
     @Override

@@ -238,37 +238,51 @@ public final class PeerWatch implements Closeable {
         }
         scheduler.execute(
                 () -> {
-                    boolean nothing = false;
-                    boolean answered = false;
-                    boolean timedOut = false;
                     try {
-                        HintsWaiting waiting = peers.peer(node).hintsForMe();
-                        nothing = waiting.none();
-                        answered = true;
-                        debts.compute(
-                                node,
-                                (peer, before) ->
-                                        waiting.debts().isEmpty()
-                                                ? null
-                                                : new Debts(waiting.debts(), image.get()));
-                        health.answered(node);
-                    } catch (PeerException e) {
-                        timedOut = e.kind() == PeerException.Kind.TIMED_OUT;
-                        health.failed(e);
+                        call(node, began);
                     } finally {
-                        synchronized (asked) {
-                            Asked state = asked.get(node);
-                            state.tried = true;
-                            state.timeouts = timedOut ? state.timeouts + 1 : 0;
-                            if (answered || state.silentSince == NEVER) {
-                                state.silentSince = answered ? NEVER : began;
-                            }
-                            state.confirmedMillis = nothing ? began : NEVER;
-                        }
                         ended.complete(null);
                     }
                 });
         return ended;
+    }
+
+    /**
+     * A peer is noted as confirmed before it counts as live, and as away before it is unconfirmed:
+     * a query in between would take this node's copies for behind.
+     */
+    private void call(NodeId node, long began) {
+        HintsWaiting waiting;
+        try {
+            waiting = peers.peer(node).hintsForMe();
+        } catch (PeerException e) {
+            health.failed(e);
+            noteUnanswered(node, began, e.kind() == PeerException.Kind.TIMED_OUT);
+            return;
+        }
+        if (waiting.debts().isEmpty()) {
+            debts.remove(node);
+        } else {
+            debts.put(node, new Debts(waiting.debts(), image.get()));
+        }
+        synchronized (asked) {
+            Asked state = asked.get(node);
+            state.tried = true;
+            state.timeouts = 0;
+            state.silentSince = NEVER;
+            state.confirmedMillis = waiting.none() ? began : NEVER;
+        }
+        health.answered(node);
+    }
+
+    private void noteUnanswered(NodeId node, long began, boolean timedOut) {
+        synchronized (asked) {
+            Asked state = asked.get(node);
+            state.tried = true;
+            state.timeouts = timedOut ? state.timeouts + 1 : 0;
+            state.silentSince = state.silentSince == NEVER ? began : state.silentSince;
+            state.confirmedMillis = NEVER;
+        }
     }
 
     /**

@@ -14,6 +14,8 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -152,5 +154,36 @@ class PeerWatchTest {
                         cluster.time::instant);
         watch.start();
         return watch;
+    }
+
+    @Test
+    void thisNodeIsNotBehindAtTheMomentThatAPeerWithoutHintsIsBack() throws Exception {
+        OneThreadCluster cluster = new OneThreadCluster().withThreeNodes();
+        Set<NodeId> frozen = new HashSet<>(Set.of(new NodeId(2)));
+        PeerHealth health = new PeerHealth(new MetricRegistry());
+        PeerWatch watch =
+                new PeerWatch(
+                        new NodeId(1),
+                        cluster.node(1).images()::image,
+                        node -> Set.of(),
+                        Set::of,
+                        node -> {
+                            if (frozen.contains(node)) {
+                                throw new PeerException(node, PeerException.Kind.TIMED_OUT, "late");
+                            }
+                            return withoutHints(node);
+                        },
+                        health,
+                        cluster.time,
+                        cluster.time::instant);
+        List<List<NodeId>> behindAtReturn = new ArrayList<>();
+        health.onReturn(node -> behindAtReturn.add(watch.behind()));
+        watch.start();
+        cluster.time.pass(Duration.ofSeconds(3));
+
+        frozen.clear();
+        cluster.time.pass(Duration.ofSeconds(3));
+
+        assertThat(behindAtReturn).containsExactly(List.of());
     }
 }

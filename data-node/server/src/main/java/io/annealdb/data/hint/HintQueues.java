@@ -2,7 +2,6 @@ package io.annealdb.data.hint;
 
 import com.codahale.metrics.MetricFilter;
 import com.codahale.metrics.MetricRegistry;
-import com.google.common.collect.Iterables;
 import io.annealdb.data.hint.HintQueue.DamageListener;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.HintsWaiting;
@@ -169,13 +168,11 @@ public final class HintQueues implements Closeable {
         listener = Optional.of(sender);
     }
 
-    /** As {@link HintQueue#append(List)}; no rows while hints crowd the disk. */
+    /** As {@link HintQueue#append(List)}. */
     int append(NodeId node, List<Hint> hints) throws IOException {
         HintQueue queue = queue(node);
         try {
-            int firstRows = Iterables.indexOf(hints, Hint::hasRows);
-            return queue.append(
-                    firstRows >= 0 && crowdDisk() ? hints.subList(0, firstRows) : hints);
+            return queue.append(hints);
         } finally {
             listener.ifPresent(sender -> sender.appended(node, queue));
         }
@@ -188,19 +185,25 @@ public final class HintQueues implements Closeable {
     }
 
     /**
-     * Whether they take more of the disk than is left. A full disk would make this node refuse all
-     * writes, and it may be the last one that lives.
+     * Their bytes, of those that are free beyond the reserve; 0 if they are few. From 1 on they
+     * take no new rows: on a full disk this node would refuse all writes, and it may be the last
+     * one.
      */
-    boolean crowdDisk() throws IOException {
+    public double diskRatio() {
         long bytes = unassigned.bytes();
         for (HintQueue queue : queues().values()) {
             bytes += queue.bytes();
         }
         if (bytes <= FEW_BYTES) {
-            return false;
+            return 0;
         }
-        Directory.Space space = directory.space();
-        return bytes > space.freeBytes() - limits.reserve(space.totalBytes());
+        try {
+            Directory.Space space = directory.space();
+            long room = space.freeBytes() - limits.reserve(space.totalBytes());
+            return (double) bytes / Math.max(bytes, room);
+        } catch (IOException e) {
+            return 0; // an append says what is wrong with the disk
+        }
     }
 
     /** To be called now and then: what was dropped may be back, and nodes may have been removed. */

@@ -55,24 +55,35 @@ public final class HintStore implements MissedWrites {
 
     @Override
     public Kept keep(NodeId owner, ShardWrite write, boolean acknowledgement) throws IOException {
+        List<Hint> hint = List.of(hint(write, acknowledgement));
+        if (queues.diskRatio() >= 1 && !ownersChange(hint.get(0))) {
+            owed(owner, hint, Debt.Why.QUEUE_FULL);
+            return Kept.DEBT;
+        }
+        return keep(owner, hint).get(0);
+    }
+
+    @Override
+    public Kept keepAssigned(NodeId owner, ShardWrite write) throws IOException {
+        return keep(owner, List.of(hint(write, true))).get(0);
+    }
+
+    private Hint hint(ShardWrite write, boolean acknowledgement) {
         Rows rows = write.rows();
-        byte[] body = write.encodedRows();
-        Hint hint =
-                new Hint(
-                        Hint.Kind.ROWS,
-                        clock.millis(),
-                        rows.leastHlc(),
-                        acknowledgement,
-                        write.shard().value(),
-                        write.ownerEpoch(),
-                        0,
-                        write.databaseId(),
-                        "",
-                        rows.minTime(),
-                        rows.maxTime(),
-                        rows.size(),
-                        body);
-        return keep(owner, List.of(hint)).get(0);
+        return new Hint(
+                Hint.Kind.ROWS,
+                clock.millis(),
+                rows.leastHlc(),
+                acknowledgement,
+                write.shard().value(),
+                write.ownerEpoch(),
+                0,
+                write.databaseId(),
+                "",
+                rows.minTime(),
+                rows.maxTime(),
+                rows.size(),
+                write.encodedRows());
     }
 
     @Override
@@ -224,7 +235,7 @@ public final class HintStore implements MissedWrites {
 
     @Override
     public boolean keepUnassigned(long databaseId, String policy, Rows rows) throws IOException {
-        if (!enabled || queues.crowdDisk()) {
+        if (!enabled || queues.diskRatio() >= 1) {
             return false;
         }
         try {

@@ -56,4 +56,12 @@ public interface MissedWrites {
      * @return false if there is no room, or hints are off
      */
     boolean keepUnassigned(long databaseId, String policy, Rows rows) throws IOException;
+
+    /**
+     * As a hint that acknowledges, of points that have waited for their shard on this node's disk:
+     * they need no new room.
+     */
+    default Kept keepAssigned(NodeId owner, ShardWrite write) throws IOException {
+        return keep(owner, write, true);
+    }
 }

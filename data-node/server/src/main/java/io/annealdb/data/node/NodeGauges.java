@@ -31,14 +31,7 @@ final class NodeGauges {
         metrics.register("backup.age.seconds", (Gauge<Long>) () -> backupAge.get().toSeconds());
         metrics.register("debts.count", (Gauge<Integer>) () -> writes.debts.debts().size());
         metrics.register(
-                "hints.fullest.ratio",
-                (Gauge<Double>)
-                        () ->
-                                writes.hints.status().stream()
-                                                .mapToLong(QueueStatus::bytes)
-                                                .max()
-                                                .orElse(0)
-                                        / (double) Math.max(1, hintBytesMax));
+                "hints.fullest.ratio", (Gauge<Double>) () -> fullest(writes, hintBytesMax));
         metrics.register(
                 "hints.aside.points",
                 (Gauge<Long>)
@@ -78,5 +71,10 @@ final class NodeGauges {
                                 throw new UncheckedIOException(e);
                             }
                         });
+    }
+
+    private static double fullest(WriteParts writes, long hintBytesMax) {
+        long bytes = writes.hints.status().stream().mapToLong(QueueStatus::bytes).max().orElse(0);
+        return Math.max(bytes / (double) Math.max(1, hintBytesMax), writes.queues.diskRatio());
     }
 }

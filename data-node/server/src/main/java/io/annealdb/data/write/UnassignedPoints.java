@@ -148,7 +148,7 @@ public final class UnassignedPoints implements UnassignedResolver {
             return Whereabouts.HELD;
         }
         try {
-            MissedWrites.Kept kept = missed.keep(owner, write, true);
+            MissedWrites.Kept kept = missed.keepAssigned(owner, write);
             boolean over = reply != null; // it takes nothing so old any more, and no hint may wait
             return kept == MissedWrites.Kept.HINT || over ? Whereabouts.HELD : Whereabouts.OWED;
         } catch (IOException e) {

@@ -171,5 +171,7 @@ class FullDiskTest {
         assertThat(cluster.node(1).calls().hintsFor(new NodeId(2)).bytes())
                 .isBetween(8L << 20, 15L << 20);
         assertThat(owedBy(1)).contains(2, 3);
+        assertThat(cluster.metrics(1).getGauges().get("hints.fullest.ratio").getValue())
+                .isEqualTo(1.0);
     }
 }

@@ -35,6 +35,9 @@ public record MetaNodeConfig(
     /** As in InfluxDB. */
     private static final Duration GROUPS_AHEAD = Duration.ofMinutes(30);
 
+    /** Of a policy with hourly groups that makes 720. */
+    private static final Duration GROUPS_AHEAD_MAX = Duration.ofDays(30);
+
     public MetaNodeConfig {
         peers = List.copyOf(peers);
         Address.check(operatorBind);
@@ -45,6 +48,10 @@ public record MetaNodeConfig(
         if (peers.stream().noneMatch(peer -> peer.name().equals(name))) {
             throw new IllegalArgumentException(
                     "[meta] peers does not name this node, " + name + ": add it.");
+        }
+        if (groupsAhead.isZero() || groupsAhead.compareTo(GROUPS_AHEAD_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "[shard-precreation] advance-period must be above 0 and at most 30 days (720h).");
         }
         if (defaultReplication < 0) {
             throw new IllegalArgumentException(

@@ -4,6 +4,8 @@ import io.annealdb.data.image.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds runs back until the points of a meta outage are in their shards. Those that had no shard
@@ -11,6 +13,7 @@ import java.util.Objects;
  * one thread.
  */
 final class OutageWait {
+    private static final Logger LOG = LoggerFactory.getLogger(OutageWait.class);
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);
 
     /** For agents to send again what was refused. */
@@ -23,6 +26,7 @@ final class OutageWait {
     private Instant awaySince; // null while meta answers
     private Instant unassignedSince; // null while no such points wait
     private Instant notBefore = Instant.MIN;
+    private boolean held;
 
     OutageWait(ClusterView cluster) {
         this.cluster = cluster;
@@ -31,12 +35,22 @@ final class OutageWait {
     /** To be asked every few seconds. */
     boolean holdsBack(Instant now) {
         awaySince = since(cluster.metaIsAway(), awaySince, now);
-        unassignedSince = since(cluster.hasUnassignedPoints(), unassignedSince, now);
-        if (awaySince != null && now.isAfter(awaySince.plus(LONG_OUTAGE))) {
+        if (awaySince == null) { // else nothing is known of other nodes
+            unassignedSince = since(cluster.hasUnassignedPoints(), unassignedSince, now);
+        } else if (now.isAfter(awaySince.plus(LONG_OUTAGE))) {
             notBefore = now.plus(RESENDING);
         }
-        return now.isBefore(notBefore)
-                || unassignedSince != null && now.isBefore(unassignedSince.plus(DELIVERY_MAX));
+        boolean holds =
+                now.isBefore(notBefore)
+                        || unassignedSince != null
+                                && now.isBefore(unassignedSince.plus(DELIVERY_MAX));
+        if (holds && !held && !cluster.image().continuousQueries().isEmpty()) {
+            LOG.info(
+                    "Continuous queries wait until meta answers, and the points that had no shard"
+                            + " group are delivered (anneal hints).");
+        }
+        held = holds;
+        return holds;
     }
 
     private static Instant since(boolean holds, Instant before, Instant now) {

@@ -1,8 +1,6 @@
 package io.annealdb.data.image;
 
-import com.google.common.base.Stopwatch;
 import io.annealdb.meta.client.MetaUnavailableException;
-import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,14 +14,8 @@ public final class FailingCalls {
         T run() throws MetaUnavailableException;
     }
 
-    /** An older failure says nothing of meta as it is. */
-    private static final Duration REMEMBERED = Duration.ofSeconds(30);
-
-    private record Failure(MetaUnavailableException why, Stopwatch since) {}
-
     private final MetaTurn turn = new MetaTurn();
     private final UnaryOperator<MetaUnavailableException> notSent;
-    private volatile Failure failure; // of the last call; null if it was answered
 
     /**
      * @param notSent makes of the last failure that of a call which is not made
@@ -33,12 +25,12 @@ public final class FailingCalls {
     }
 
     public <T> T run(Call<T> call) throws MetaUnavailableException {
-        if (recentFailure() == null) {
+        if (turn.recentFailure() == null) {
             return attempt(call);
         }
         boolean inTurn = turn.tryTake();
         try {
-            MetaUnavailableException last = recentFailure();
+            MetaUnavailableException last = turn.recentFailure();
             if (last != null) {
                 if (!inTurn) {
                     throw notSent.apply(last);
@@ -53,18 +45,13 @@ public final class FailingCalls {
         return attempt(call);
     }
 
-    private MetaUnavailableException recentFailure() {
-        Failure last = failure;
-        return last == null || last.since.elapsed().compareTo(REMEMBERED) > 0 ? null : last.why;
-    }
-
     private <T> T attempt(Call<T> call) throws MetaUnavailableException {
         try {
             T answer = call.run();
-            failure = null;
+            turn.ended(null);
             return answer;
         } catch (MetaUnavailableException e) {
-            failure = new Failure(e, Stopwatch.createStarted());
+            turn.ended(e);
             throw e;
         }
     }

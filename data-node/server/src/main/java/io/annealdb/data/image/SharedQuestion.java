@@ -17,7 +17,7 @@ final class SharedQuestion {
     private volatile long begun;
     private final MetaTurn turn = new MetaTurn();
     private long ended; // written in one's turn, as is the failure
-    private volatile MetaUnavailableException failure; // of the last one; null if it was answered
+    private MetaUnavailableException failure; // of the last one; null if it was answered
 
     SharedQuestion(Question question) {
         this.question = question;
@@ -43,12 +43,14 @@ final class SharedQuestion {
     }
 
     private void awaitTurn() throws MetaUnavailableException {
-        MetaUnavailableException last = failure;
-        if (last == null) {
-            turn.take();
-        } else if (!turn.tryTake()) {
+        if (turn.recentFailure() != null && turn.tryTake()) {
+            return;
+        }
+        MetaUnavailableException last = turn.recentFailure();
+        if (last != null) {
             throw last;
         }
+        turn.take();
     }
 
     /** A fault of ours is nobody's answer: whoever waits asks again. */
@@ -65,6 +67,7 @@ final class SharedQuestion {
             Context.ROOT.detach(asking);
         }
         failure = refused;
+        turn.ended(refused);
         ended = begun;
         if (refused != null) {
             throw refused;

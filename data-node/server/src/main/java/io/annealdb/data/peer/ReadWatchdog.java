@@ -43,13 +43,15 @@ public final class ReadWatchdog {
         private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
         private volatile int ticks;
         private volatile int probeTicks;
+        private volatile long receivedAtProbe;
 
         void tick() {
             ticks = Math.min(ticks + 1, TICKS_MAX);
             probeTicks++;
         }
 
-        void probedBy(CompletableFuture<Void> latest) {
+        void probedBy(CompletableFuture<Void> latest, long received) {
+            receivedAtProbe = received;
             if (latest != probe) {
                 probeTicks = 0;
                 probe = latest;
@@ -57,8 +59,11 @@ public final class ReadWatchdog {
         }
 
         /** A peer that was back would have answered the probe under way. */
-        boolean isBeyondDoubt() {
-            return ticks >= TICKS_TO_TIME_OUT && !probe.isDone() && probeTicks > 0;
+        boolean isBeyondDoubt(long received) {
+            return ticks >= TICKS_TO_TIME_OUT
+                    && !probe.isDone()
+                    && probeTicks > 0
+                    && received == receivedAtProbe;
         }
     }
 
@@ -95,7 +100,7 @@ public final class ReadWatchdog {
         reads.add(read);
         read.context.addListener(ended -> reads.remove(read), Runnable::run);
         Silence silence = silences.get(peer);
-        if (silence != null && silence.isBeyondDoubt()) {
+        if (silence != null && silence.isBeyondDoubt(bytesReceived.applyAsLong(peer))) {
             read.end();
         }
         return read.context;
@@ -150,7 +155,8 @@ public final class ReadWatchdog {
         }
 
         private void probe() {
-            silences.computeIfAbsent(peer, first -> new Silence()).probedBy(probe.apply(peer));
+            silences.computeIfAbsent(peer, first -> new Silence())
+                    .probedBy(probe.apply(peer), received);
         }
 
         private boolean hasWaitedEnough() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.annealdb.cli.command.CommandLineRun;
 import io.annealdb.wire.FreePorts;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -353,6 +354,16 @@ final class DevCluster implements AutoCloseable {
         ProcessHandle handle = ProcessHandle.of(pid(node)).orElseThrow();
         handle.destroy();
         handle.onExit().orTimeout(5, TimeUnit.MINUTES).join();
+    }
+
+    /** SIGSTOP until the result is closed: its kernel accepts connections, and nothing answers. */
+    Closeable freeze(String node) throws IOException {
+        signal(node, "STOP");
+        return () -> signal(node, "CONT");
+    }
+
+    private void signal(String node, String name) throws IOException {
+        new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid(node)).start().onExit().join();
     }
 
     /** Where commands call a data node while no meta node lives. */

@@ -85,4 +85,14 @@ class MetaSettingsTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("anti-entropy");
     }
+
+    @Test
+    void groupsAreMadeAsFarAheadAsTheFileSaysWithinBounds() {
+        String key = "shard-precreation.advance-period";
+        assertThat(MetaSettings.of(Map.of("meta.name", "m1", key, "48h")).groupsAhead()).hasDays(2);
+        for (String wrong : new String[] {"0s", "721h"}) {
+            assertThatThrownBy(() -> MetaSettings.of(Map.of("meta.name", "m1", key, wrong)))
+                    .hasMessageContaining("advance-period must be above 0 and at most 30 days");
+        }
+    }
 }

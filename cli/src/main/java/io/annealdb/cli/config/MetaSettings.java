@@ -100,8 +100,8 @@ public final class MetaSettings {
                             "advance-period",
                             ValueKind.DURATION,
                             "30m",
-                            "So long before its begin a shard group is made: for at least so long"
-                                    + " writes go on while no meta node answers. A data node that"
+                            "So long before its begin a shard group is made: for so long a policy that"
+                                    + " is in use takes writes while no meta node answers. A data node that"
                                     + " joins gets no shards of the groups that are made already."));
 
     public static final List<ConfigKey> KEYS =

@@ -185,8 +185,9 @@ public final class Channels implements Closeable {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
                 .withOption(ChannelOption.RECVBUF_ALLOCATOR, ReceivedBytes.into(counter(address)))
                 .maxInboundMessageSize(WireServer.MESSAGE_BYTES_MAX)
-                // Also without calls: a frozen peer accepts a connection that never gets ready, and
-                // may come back elsewhere without closing it.
+                // A dead connection is replaced soon: a hint queue may wait for its peer. Also one
+                // without calls: a frozen peer accepts a connection that never gets ready, and may
+                // come back elsewhere without closing it.
                 .keepAliveWithoutCalls(true)
                 .keepAliveTime(20, TimeUnit.SECONDS)
                 .keepAliveTimeout(5, TimeUnit.SECONDS)

@@ -58,10 +58,8 @@ public final class LivenessGuard implements ClientInterceptor {
     public LivenessGuard(
             Duration pause, Supplier<ListenableFuture<?>> probe, LongSupplier received) {
         this(
-                task ->
-                        CompletableFuture.delayedExecutor(
-                                        pause.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                                .execute(task),
+                CompletableFuture.delayedExecutor(
+                        pause.toMillis(), TimeUnit.MILLISECONDS, Runnable::run),
                 probe,
                 received);
     }

@@ -16,8 +16,7 @@ final class SharedQuestion {
     private final Question question;
     private volatile long begun;
     private final MetaTurn turn = new MetaTurn();
-    private long ended; // written in one's turn, as is the failure
-    private MetaUnavailableException failure; // of the last one; null if it was answered
+    private long ended; // written in one's turn
 
     SharedQuestion(Question question) {
         this.question = question;
@@ -32,6 +31,7 @@ final class SharedQuestion {
         long before = begun;
         awaitTurn();
         try {
+            MetaUnavailableException failure = turn.recentFailure();
             if (ended <= before) {
                 send();
             } else if (failure != null) {
@@ -66,7 +66,6 @@ final class SharedQuestion {
         } finally {
             Context.ROOT.detach(asking);
         }
-        failure = refused;
         turn.ended(refused);
         ended = begun;
         if (refused != null) {

@@ -15,22 +15,26 @@ import java.util.function.Supplier;
  */
 final class OwnerCalls {
     private final NodeId self;
-    private final RunningQuery query;
+    private final Scope own;
     private final ReadWatchdog watchdog;
     private final Predicate<NodeId> lives;
-    private final Map<NodeId, Context> toReplaceable = new HashMap<>();
-    private final Map<NodeId, Context> toNeeded = new HashMap<>();
+    private final Map<NodeId, Scope> toReplaceable = new HashMap<>();
+    private final Map<NodeId, Scope> toNeeded = new HashMap<>();
     private boolean rerouted;
 
     OwnerCalls(NodeId self, RunningQuery query, ReadWatchdog watchdog, Predicate<NodeId> lives) {
         this.self = self;
-        this.query = query;
+        this.own = new Scope(query.call(Context::current));
         this.watchdog = watchdog;
         this.lives = lives;
     }
 
     /** Makes calls to one owner. */
     record Scope(Context context) {
+        boolean isCancelled() {
+            return context.isCancelled();
+        }
+
         <T> T call(Supplier<T> call) {
             Context before = context.attach();
             try {
@@ -46,16 +50,16 @@ final class OwnerCalls {
      */
     Scope to(NodeId owner, boolean replaceable) {
         if (isOwn(owner)) {
-            return new Scope(query.call(Context::current));
+            return own;
         }
-        Map<NodeId, Context> contexts = replaceable ? toReplaceable : toNeeded;
-        Context known = contexts.get(owner);
+        Map<NodeId, Scope> scopes = replaceable ? toReplaceable : toNeeded;
+        Scope known = scopes.get(owner);
         // The owner may have been silent while the statement was at work elsewhere.
         if (known == null || !replaceable && known.isCancelled() && !watchdog.isSilent(owner)) {
-            known = query.call(() -> watchdog.watch(owner, replaceable));
-            contexts.put(owner, known);
+            known = new Scope(own.call(() -> watchdog.watch(owner, replaceable)));
+            scopes.put(owner, known);
         }
-        return new Scope(known);
+        return known;
     }
 
     /** Counts the statement, once. */
@@ -72,7 +76,7 @@ final class OwnerCalls {
 
     /** Whether an owner is expected to answer at once. */
     boolean responds(NodeId owner) {
-        Context calls = toReplaceable.get(owner);
+        Scope calls = toReplaceable.get(owner);
         return lives.test(owner)
                 && !watchdog.isSilent(owner)
                 && (calls == null || !calls.isCancelled());

@@ -6,10 +6,8 @@ import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
-import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.OwnerProto;
 import io.annealdb.proto.OwnerStateProto;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CheckedOwnersTest {
@@ -29,23 +27,7 @@ class CheckedOwnersTest {
     }
 
     private static ClusterImage image(OwnerProto... owners) {
-        ImageProto.Builder image = ImageProto.newBuilder().setVersion(1).setNextShardId(2);
-        image.addDatabasesBuilder()
-                .setId(1)
-                .setName("db")
-                .addPoliciesBuilder()
-                .setName("autogen")
-                .setReplication(2)
-                .setGroupDuration(1_000_000)
-                .addGroupsBuilder()
-                .setId(1)
-                .setEnd(1_000_000)
-                .addShardsBuilder()
-                .setId(1)
-                .setGridWindows(64)
-                .setGridBuckets(64)
-                .addAllOwners(List.of(owners));
-        return ClusterImage.fromProto(image.build());
+        return ClusterImage.fromProto(OwnedShardsImage.of(1, owners).build());
     }
 
     @Test

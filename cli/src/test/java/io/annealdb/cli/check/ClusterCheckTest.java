@@ -18,9 +18,9 @@ import io.annealdb.proto.Envelope;
 import io.annealdb.proto.HopOrder;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.proto.ImageProto;
+import io.annealdb.proto.OwnerProto;
 import io.annealdb.proto.RootsReply;
 import io.annealdb.proto.RootsRequest;
-import io.annealdb.proto.ShardGroupProto;
 import io.annealdb.repair.check.ShardCheck;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
@@ -45,7 +45,10 @@ class ClusterCheckTest {
     private static final int SHARDS = 20;
 
     private final ImageProto.Builder image =
-            ImageProto.newBuilder().setVersion(1).setNextShardId(SHARDS + 1);
+            OwnedShardsImage.of(
+                    SHARDS,
+                    OwnerProto.newBuilder().setNodeId(1).build(),
+                    OwnerProto.newBuilder().setNodeId(2).build());
     private final AtomicInteger comparisons = new AtomicInteger();
     private volatile boolean successorIsAway;
 
@@ -115,32 +118,10 @@ class ClusterCheckTest {
         return server;
     }
 
-    private void addShards() {
-        var policy =
-                image.addDatabasesBuilder()
-                        .setId(1)
-                        .setName("db")
-                        .addPoliciesBuilder()
-                        .setName("autogen")
-                        .setReplication(2)
-                        .setGroupDuration(1_000_000);
-        for (int id = 1; id <= SHARDS; id++) {
-            ShardGroupProto.Builder group =
-                    policy.addGroupsBuilder()
-                            .setId(id)
-                            .setStart(id * 1_000_000L)
-                            .setEnd((id + 1) * 1_000_000L);
-            var shard = group.addShardsBuilder().setId(id).setGridWindows(64).setGridBuckets(64);
-            shard.addOwnersBuilder().setNodeId(1);
-            shard.addOwnersBuilder().setNodeId(2);
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void copiesThatCouldNotBeComparedAreNotEqual(boolean away) throws IOException {
         successorIsAway = away;
-        addShards();
         try (ThreadScheduler threads = new ThreadScheduler("served");
                 WireServer one = serve(1, threads);
                 WireServer two = serve(2, threads);

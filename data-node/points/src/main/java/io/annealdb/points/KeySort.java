@@ -21,7 +21,11 @@ public final class KeySort<T> {
     /** Of a number: so many bytes of a key, and behind them its place in the group. */
     private static final int HEAD_BYTES = 5;
 
+    /** Fewer numbers are not worth the counters of a radix sort. */
+    private static final int RADIX_MIN = 64;
+
     private static final int PLACE_BITS = Long.SIZE - HEAD_BYTES * Byte.SIZE;
+    private static final int DIGITS = 1 << Byte.SIZE;
     private static final int GROUP_MAX = 1 << PLACE_BITS;
 
     private final T[] items;
@@ -66,7 +70,7 @@ public final class KeySort<T> {
         for (int i = 0; i < size; i++) {
             heads[i] = head(keys[from + i], differ) | i;
         }
-        Arrays.sort(heads);
+        heads = size < RADIX_MIN ? insertionSorted(heads) : radixSorted(heads);
         arrange(heads, from, to);
         for (int begin = 0, end; begin < size; begin = end) {
             end = begin + 1;
@@ -77,6 +81,52 @@ public final class KeySort<T> {
                 sort(from + begin, from + end, differ + HEAD_BYTES);
             }
         }
+    }
+
+    private static long[] insertionSorted(long[] heads) {
+        for (int i = 1; i < heads.length; i++) {
+            long head = heads[i];
+            int at = i;
+            for (; at > 0 && heads[at - 1] > head; at--) {
+                heads[at] = heads[at - 1];
+            }
+            heads[at] = head;
+        }
+        return heads;
+    }
+
+    private static long[] radixSorted(long[] heads) {
+        long[] from = heads;
+        long[] to = new long[heads.length];
+        int[] starts = new int[DIGITS + 1];
+        for (int shift = PLACE_BITS; shift < Long.SIZE; shift += Byte.SIZE) {
+            countDigits(from, shift, starts);
+            distribute(from, shift, starts, to);
+            long[] sorted = to;
+            to = from;
+            from = sorted;
+        }
+        return from;
+    }
+
+    private static void countDigits(long[] heads, int shift, int[] starts) {
+        Arrays.fill(starts, 0);
+        for (long head : heads) {
+            starts[digit(head, shift) + 1]++;
+        }
+        for (int digit = 0; digit < DIGITS; digit++) {
+            starts[digit + 1] += starts[digit];
+        }
+    }
+
+    private static void distribute(long[] heads, int shift, int[] starts, long[] into) {
+        for (long head : heads) {
+            into[starts[digit(head, shift)]++] = head;
+        }
+    }
+
+    private static int digit(long head, int shift) {
+        return (int) ((head ^ Long.MIN_VALUE) >>> shift) & DIGITS - 1;
     }
 
     private void arrange(long[] heads, int from, int to) {

@@ -1,6 +1,6 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.points.ByteHash;
+import io.annealdb.points.SeriesKey;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,15 +32,26 @@ final class KeyTable {
     private int count;
     private int[] offset = new int[FIRST_ENTRIES];
     private int[] length = new int[FIRST_ENTRIES];
-    private int[] slots = new int[4 * FIRST_ENTRIES]; // entry + 1; 0 is free
+
+    /** A key's hash in the high half, its entry + 1 in the low one; 0 is free. */
+    private long[] slots = new long[2 * FIRST_ENTRIES];
 
     /** As which one a key came, from 0; -1 if the table does not hold it. */
-    int indexOf(byte[] key) {
-        return slots[slot(key)] - 1;
+    int indexOf(SeriesKey key) {
+        int hash = key.hashCode();
+        int mask = slots.length - 1;
+        for (int at = hash & mask; slots[at] != 0; at = at + 1 & mask) {
+            int entry = (int) slots[at] - 1;
+            if ((int) (slots[at] >>> Integer.SIZE) == hash && holds(entry, key.bytes())) {
+                return entry;
+            }
+        }
+        return -1;
     }
 
     /** Adds a key that is not here. */
-    void add(byte[] key) {
+    void add(SeriesKey series) {
+        byte[] key = series.bytes();
         if (count == offset.length) {
             growEntries();
         }
@@ -52,7 +63,7 @@ final class KeyTable {
         length[count] = key.length;
         used += key.length;
         keyBytes += key.length;
-        slots[slot(key)] = ++count;
+        insert((long) series.hashCode() << Integer.SIZE | ++count);
     }
 
     private void addPage(int bytesMin) {
@@ -80,7 +91,9 @@ final class KeyTable {
     }
 
     long heapBytes() {
-        return pageBytes + (long) Integer.BYTES * (offset.length + length.length + slots.length);
+        return pageBytes
+                + (long) Integer.BYTES * (offset.length + length.length)
+                + (long) Long.BYTES * slots.length;
     }
 
     /**
@@ -94,31 +107,29 @@ final class KeyTable {
 
     /** Its keys are in a file: only readers that began before keep them in the heap. */
     void markWritten() {
-        writtenBytes.set(heapBytes() - (long) Integer.BYTES * slots.length);
+        writtenBytes.set(heapBytes() - (long) Long.BYTES * slots.length);
     }
 
     private void growEntries() {
         int larger = 2 * count;
         offset = Arrays.copyOf(offset, larger);
         length = Arrays.copyOf(length, larger);
-        slots = new int[4 * larger];
-        for (int entry = 0; entry < count; entry++) {
-            byte[] bytes = pages[offset[entry] >>> PAGE_BITS];
-            int from = offset[entry] & PAGE_BYTES - 1;
-            int slot = ByteHash.of(bytes, from, from + length[entry]) & slots.length - 1;
-            while (slots[slot] != 0) {
-                slot = slot + 1 & slots.length - 1;
+        long[] before = slots;
+        slots = new long[2 * larger];
+        for (long slot : before) {
+            if (slot != 0) {
+                insert(slot);
             }
-            slots[slot] = entry + 1;
         }
     }
 
-    private int slot(byte[] key) {
-        int slot = ByteHash.of(key, 0, key.length) & slots.length - 1;
-        while (slots[slot] != 0 && !holds(slots[slot] - 1, key)) {
-            slot = slot + 1 & slots.length - 1;
+    private void insert(long slot) {
+        int mask = slots.length - 1;
+        int at = (int) (slot >>> Integer.SIZE) & mask;
+        while (slots[at] != 0) {
+            at = at + 1 & mask;
         }
-        return slot;
+        slots[at] = slot;
     }
 
     private boolean holds(int entry, byte[] key) {

@@ -42,7 +42,7 @@ final class NamePostings implements Names {
     private int sharedCount;
 
     /** The series of all names: each {@code SELECT *} asks which tags there are. */
-    private final RoaringBitmap all = new RoaringBitmap();
+    private final RunBitmap all = new RunBitmap();
 
     @Override
     public int size() {
@@ -200,7 +200,7 @@ final class NamePostings implements Names {
 
     @Override
     public RoaringBitmap ofAll() {
-        return all;
+        return all.get();
     }
 
     /** In the order in which they came. */

@@ -1,11 +1,14 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesFileWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +18,26 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** Which series have a measurement or a tag, so that a predicate need not walk all series. */
 final class Postings {
-    /** Of a tag's name and its place in the map. */
-    private static final int TAG_BYTES = 120;
+    /** Of a tag's name and its places in the tables. */
+    private static final int TAG_BYTES = 200;
 
     private static final int TEXT_BYTES_MAX = 1 << 30;
 
+    private static final boolean[] PLAIN = plainBytes();
     private static final NamePostings NONE = new NamePostings();
 
-    private final RoaringBitmap all = new RoaringBitmap();
+    private final RunBitmap all = new RunBitmap();
     private final NamePostings measurements = new NamePostings();
     private final Map<String, NamePostings> tags = new HashMap<>();
 
+    private final AppendOnlyTable<PlainTag> plainTags = new AppendOnlyTable<>();
     private final RecentPostings recent = new RecentPostings();
 
     private long bytes = measurements.bytes();
     private int longestText;
+
+    /** A tag whose name is unescaped ASCII. */
+    private record PlainTag(byte[] name, NamePostings values) {}
 
     /** Heap taken, about. */
     long bytes() {
@@ -44,54 +52,77 @@ final class Postings {
     void add(SeriesKey key, int id) {
         all.add(id);
         byte[] named = key.bytes();
-        int end;
-        for (int part = 0; part < named.length; part = end) {
-            end = SeriesKey.partEnd(named, part);
-            if (recent.add(named, part, end, id) || addPart(named, part, end, id)) {
-                bytes += NamePostings.MEMBER_BYTES;
-            }
+        for (int part = 0; part < named.length; ) {
+            int end = addPlain(named, part, id);
+            part = end >= 0 ? end : addEscaped(named, part, id);
         }
     }
 
     /**
-     * Of a part of a key: of a measurement without tags, or of a tag alone.
+     * Adds the part of a key that begins at an offset: the measurement, or a tag with its comma.
      *
-     * @return whether other series have it too
+     * @return where the part ends; -1, with nothing added, unless it is unescaped ASCII
      */
-    private boolean addPart(byte[] key, int from, int to, int id) {
-        NamePostings names;
-        RoaringBitmap with;
-        int equals = plainEquals(key, from, to);
-        if (equals >= 0) {
-            names =
-                    valuesOf(
-                            new String(
-                                    key, from + 1, equals - from - 1, StandardCharsets.US_ASCII));
-            with = add(names, key, equals + 1, to, id);
-        } else {
-            SeriesKey part = SeriesKey.ofCanonical(key, from, to);
-            SortedMap<String, String> tag = part.tags();
-            names = tag.isEmpty() ? measurements : valuesOf(tag.firstKey());
-            with = add(names, tag.isEmpty() ? part.measurement() : tag.get(tag.firstKey()), id);
+    private int addPlain(byte[] key, int from, int id) {
+        boolean isTag = key[from] == ',';
+        int name = isTag ? plainEnd(key, from + 1) + 1 : from;
+        if (isTag && (name > key.length || key[name - 1] != '=')) {
+            return -1;
         }
-        if (with != null) {
-            recent.put(key, from, to, names, with);
+        int end = plainEnd(key, name);
+        if (end < key.length && key[end] != ',') {
+            return -1;
         }
-        return with != null;
+        add(isTag ? valuesOf(key, from + 1, name - 1) : measurements, key, name, end, id);
+        return end;
     }
 
-    /**
-     * Where the first {@code =} of a tag stands; -1 unless the part is a tag in unescaped ASCII.
-     */
-    private static int plainEquals(byte[] key, int from, int to) {
-        int equals = -1;
-        for (int at = to - 1; at > from; at--) {
-            if (key[at] < 0 || key[at] == '\\') {
-                return -1;
-            }
-            equals = key[at] == '=' ? at : equals;
+    /** The offset of the next separator, backslash or byte that is not ASCII; else the length. */
+    private static int plainEnd(byte[] key, int from) {
+        int at = from;
+        while (at < key.length && PLAIN[key[at] & 0xFF]) {
+            at++;
         }
-        return key[from] == ',' ? equals : -1;
+        return at;
+    }
+
+    private static boolean[] plainBytes() {
+        boolean[] plain = new boolean[256];
+        for (int character = 0; character < 128; character++) {
+            plain[character] = ",=\\".indexOf(character) < 0;
+        }
+        return plain;
+    }
+
+    /** As {@link #addPlain}, for any part. */
+    private int addEscaped(byte[] key, int from, int id) {
+        int end = SeriesKey.partEnd(key, from);
+        if (recent.add(key, from, end, id)) {
+            bytes += NamePostings.MEMBER_BYTES;
+            return end;
+        }
+        SeriesKey part = SeriesKey.ofCanonical(key, from, end);
+        SortedMap<String, String> tag = part.tags();
+        NamePostings names = tag.isEmpty() ? measurements : valuesOf(tag.firstKey());
+        RoaringBitmap with =
+                add(names, tag.isEmpty() ? part.measurement() : tag.get(tag.firstKey()), id);
+        if (with != null) {
+            recent.put(key, from, end, names, with);
+        }
+        return end;
+    }
+
+    private NamePostings valuesOf(byte[] key, int from, int to) {
+        int hash = ByteHash.of(key, from, to);
+        PlainTag known = plainTags.first(hash);
+        if (known != null && Arrays.equals(known.name, 0, known.name.length, key, from, to)) {
+            return known.values;
+        }
+        NamePostings values = valuesOf(new String(key, from, to - from, StandardCharsets.US_ASCII));
+        if (known == null) {
+            plainTags.add(hash, new PlainTag(Arrays.copyOfRange(key, from, to), values));
+        }
+        return values;
     }
 
     private NamePostings valuesOf(String tag) {
@@ -112,14 +143,14 @@ final class Postings {
     private RoaringBitmap add(NamePostings names, byte[] text, int from, int to, int id) {
         long before = names.bytes();
         RoaringBitmap with = names.add(text, from, to, id);
-        bytes += names.bytes() - before;
+        bytes += names.bytes() - before + (with == null ? 0 : NamePostings.MEMBER_BYTES);
         longestText = Math.max(longestText, names.textBytes());
         return with;
     }
 
     /** The series that were added; not to be changed. */
     RoaringBitmap all() {
-        return all;
+        return all.get();
     }
 
     Names measurements() {

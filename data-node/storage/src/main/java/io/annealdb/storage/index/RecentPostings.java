@@ -6,7 +6,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Postings that series were entered into of late, by the bytes that a key names them with. A new
- * series has most tags of its neighbours: for these no text is made.
+ * series has most tags of its neighbours: their escapes and UTF-8 are not decoded again.
  */
 final class RecentPostings {
     private static final int SLOTS = 1024;

@@ -29,7 +29,7 @@ final class SeriesHead implements SeriesSet {
     /** Adds a series that is not here; it has the next number. */
     int add(SeriesKey key) {
         int number = end();
-        keys.add(key.bytes());
+        keys.add(key);
         postings.add(key, number);
         return number;
     }
@@ -77,7 +77,7 @@ final class SeriesHead implements SeriesSet {
 
     @Override
     public int find(SeriesKey key) {
-        int index = keys.indexOf(key.bytes());
+        int index = keys.indexOf(key);
         return index < 0 ? -1 : first + index;
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.SeriesKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.roaringbitmap.RoaringBitmap;
 
 class PostingsOfTagsTest {
     @Test
@@ -18,6 +20,24 @@ class PostingsOfTagsTest {
         assertThat(postings.values("dc").ofAll()).hasSize(90).doesNotContain(3, 93);
         assertThat(postings.values("pod").ofAll()).hasSize(100);
         assertThat(postings.values("none").ofAll()).isEmpty();
+    }
+
+    @Test
+    void aTagKnowsRunsOfAnyLengthWheneverItIsAsked() {
+        Random random = new Random(1);
+        Postings postings = new Postings();
+        RoaringBitmap tagged = new RoaringBitmap();
+        for (int id = 60_000; id < 70_000; id++) {
+            boolean hasTag = random.nextInt(60) > 0;
+            postings.add(SeriesKey.ofCanonical((hasTag ? "m,dc=d" : "m") + id), id);
+            if (hasTag) {
+                tagged.add(id);
+            }
+            if (random.nextInt(150) == 0) {
+                assertThat(postings.values("dc").ofAll().toArray()).isEqualTo(tagged.toArray());
+                assertThat(postings.all().getCardinality()).isEqualTo(id - 59_999);
+            }
+        }
     }
 
     @Test

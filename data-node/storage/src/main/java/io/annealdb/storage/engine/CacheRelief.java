@@ -90,14 +90,22 @@ final class CacheRelief {
      * gate refuses what comes next.
      */
     void grown() {
-        if (isFull()) {
-            flushLogged(this::isFull);
-        }
+        flushIfFull();
         if (!planned && !stopped && isDue(shards.caches())) {
             planned = true;
             scheduler.execute(this::flushAsPlanned);
         } else if (shards.caches().backlog() > 2 * BACKLOG_BYTES_MAX) {
             awaitFlush();
+        }
+    }
+
+    /**
+     * Flushes only what is above the limit. A start leaves its backlog to the first write, or to
+     * {@link IdleFlush}: a flush would take a core from it.
+     */
+    void flushIfFull() {
+        if (isFull()) {
+            flushLogged(this::isFull);
         }
     }
 

@@ -144,7 +144,7 @@ public final class LocalEngine implements Engine {
                         journal,
                         dropped,
                         databases,
-                        caches::grown);
+                        caches::flushIfFull);
         this.removal =
                 new ShardRemoval(
                         root, clock, identity.shards(), shards, databases, dropped, orphans, gate);
@@ -370,7 +370,7 @@ public final class LocalEngine implements Engine {
     @Override
     public void awaitNewest() {
         shards.awaitNewest();
-        caches.grown();
+        caches.flushIfFull();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -26,7 +27,7 @@ public final class AppendOnlyTable<E> {
     private volatile long[] slots = new long[4];
 
     private volatile Object[] elements = new Object[2];
-    private volatile int size;
+    private final AtomicInteger size = new AtomicInteger();
 
     /**
      * The first element with a hash; null if there is none. It nearly always is the one that is
@@ -84,9 +85,9 @@ public final class AppendOnlyTable<E> {
     /** Adds an element, whatever is there. If the heap refuses, the table stays as it was. */
     public void add(int hash, E element) {
         reserve();
-        int index = size;
+        int index = size();
         elements[index] = element;
-        size = index + 1;
+        size.setRelease(index + 1); // a fence would wait for each slot that misses the CPU cache
         long[] table = slots;
         long slot = (long) hash << Integer.SIZE | index + 1;
         SLOTS.setRelease(table, freeFor(slot, table), slot);
@@ -94,10 +95,11 @@ public final class AppendOnlyTable<E> {
 
     /** Makes room for one more element: the next {@link #add} takes no heap. */
     public void reserve() {
-        if (size == elements.length) {
-            elements = Arrays.copyOf(elements, 2 * size);
+        int count = size();
+        if (count == elements.length) {
+            elements = Arrays.copyOf(elements, 2 * count);
         }
-        if (3L * (size + 1) > 2L * slots.length) {
+        if (3L * (count + 1) > 2L * slots.length) {
             slots = doubled(slots);
         }
     }
@@ -122,12 +124,12 @@ public final class AppendOnlyTable<E> {
     }
 
     public int size() {
-        return size;
+        return size.get();
     }
 
     /** The element that came as that one, counted from 0. */
     public E get(int index) {
-        Objects.checkIndex(index, size);
+        Objects.checkIndex(index, size());
         return element(index);
     }
 
@@ -138,7 +140,7 @@ public final class AppendOnlyTable<E> {
 
     /** In the order of arrival; without those that come meanwhile. */
     public void forEach(Consumer<? super E> visitor) {
-        int count = size;
+        int count = size();
         for (int index = 0; index < count; index++) {
             visitor.accept(element(index));
         }

@@ -45,7 +45,7 @@ public final class CacheRuns {
         int first = places.length;
         boolean sorted = true;
         long later = Long.MAX_VALUE;
-        long tail = series.tail;
+        long tail = series.tail();
         long oldest = series.oldestBefore(from);
         for (long place = tail; place > behind; place = cache.before(place)) {
             if (place < mark) {
@@ -70,7 +70,7 @@ public final class CacheRuns {
 
     /** Whether there is any row with a place below {@code mark}. */
     public static boolean any(RowCache cache, CachedSeries series, long mark) {
-        long place = series.tail;
+        long place = series.tail();
         while (place >= mark) {
             place = cache.before(place);
         }
@@ -93,7 +93,7 @@ public final class CacheRuns {
             RowCache cache, CachedSeries series, long mark, long from, long hlc) {
         long[] places = new long[16];
         int first = places.length;
-        for (long place = series.tail; place >= from; place = cache.before(place)) {
+        for (long place = series.tail(); place >= from; place = cache.before(place)) {
             long stamped = cache.stamps().hlc(cache.stampNumber(place));
             if (place < mark && Long.compareUnsigned(stamped, hlc) > 0) {
                 if (first == 0) {

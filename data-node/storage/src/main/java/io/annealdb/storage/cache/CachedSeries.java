@@ -2,6 +2,8 @@ package io.annealdb.storage.cache;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.log.SeriesNames;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * What a cache holds of one series. Written under the shard's lock; {@code tail} is published after
@@ -9,18 +11,23 @@ import io.annealdb.storage.log.SeriesNames;
  */
 public final class CachedSeries {
     static final long NO_ROW = -1;
+    static final int NO_ID = -1;
+
+    // Release and acquire instead of volatile fields, which would cost a fence for each row.
+    private static final VarHandle TAIL = handleOf("tail");
+    private static final VarHandle LOG_NAME = handleOf("logName");
 
     private final SeriesKey key;
-    private final int id;
+    private int id;
 
     /** Where the newest row stands; each row leads to the one before it. */
-    volatile long tail = NO_ROW;
+    private long tail = NO_ROW;
 
     int rows;
     long minTime = Long.MAX_VALUE;
     long maxTime = Long.MIN_VALUE;
 
-    private volatile long logName = SeriesNames.NONE;
+    private long logName = SeriesNames.NONE;
 
     /** By how many ns at most a row came behind the newest before it; negative if by too many. */
     private long lateNs;
@@ -34,6 +41,27 @@ public final class CachedSeries {
     CachedSeries(SeriesKey key, int id) {
         this.key = key;
         this.id = id;
+    }
+
+    private static VarHandle handleOf(String field) {
+        try {
+            return MethodHandles.lookup().findVarHandle(CachedSeries.class, field, long.class);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(field, e);
+        }
+    }
+
+    /** Only before the cache has readers. */
+    void setId(int number) {
+        id = number;
+    }
+
+    long tail() {
+        return (long) TAIL.getAcquire(this);
+    }
+
+    void setTail(long place) {
+        TAIL.setRelease(this, place);
     }
 
     /** Counts in a row that is about to be entered. */
@@ -80,12 +108,12 @@ public final class CachedSeries {
 
     /** How the next record of the shard's log may name the series, if it is of the same segment. */
     public long logName() {
-        return logName;
+        return (long) LOG_NAME.getAcquire(this);
     }
 
     /** A record with that name stands in the log, before any that is appended from now on. */
     public void logged(long name) {
-        logName = SeriesNames.after(name);
+        LOG_NAME.setRelease(this, SeriesNames.after(name));
     }
 
     public long digestedTo() {
@@ -103,7 +131,7 @@ public final class CachedSeries {
 
     /** All rows of the series are counted; of a cache that takes no more. */
     public void digestedAll() {
-        digested(tail, maxTime);
+        digested(tail(), maxTime);
     }
 
     public void forgetDigest() {

@@ -6,13 +6,11 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
-import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -40,21 +38,22 @@ public final class RowCache {
     private static final int LAST_CHUNK = (1 << 14) - 2;
 
     /** Of a series, without the bytes of its key. */
-    private static final int SERIES_BYTES = 128 + 2 * AppendOnlyTable.ELEMENT_BYTES;
+    private static final int SERIES_BYTES = 128 + AppendOnlyTable.ELEMENT_BYTES;
+
+    /** What a series that is new to the shard adds to the backlog. */
+    private static final int NEW_SERIES_BYTES = 176;
 
     /** A key up to this length adds nothing to the backlog that its series does not. */
     private static final int USUAL_KEY_BYTES = 256;
 
     private static final int TEXT_BYTES = 24;
-    private static final int SPREAD = 0x9E3779B9;
 
     /** With less of each series, a flush and the merges of its file cost mostly by the series. */
     private static final int FEW_ROWS_BYTES = 320;
 
     private final AppendOnlyTable<CachedSeries> series = new AppendOnlyTable<>();
 
-    /** The same by {@link #hashOf} their numbers: no key is hashed or compared. */
-    private final AppendOnlyTable<CachedSeries> byId = new AppendOnlyTable<>();
+    private final SeriesById byId = new SeriesById();
 
     /** Of the series when somebody asked last; none ever leaves. */
     private volatile RoaringBitmap ids = new RoaringBitmap();
@@ -171,7 +170,7 @@ public final class RowCache {
         int[] numbers = new int[batch.shapeCount()];
         Arrays.setAll(numbers, shape -> layouts.of(batch.shapeAt(shape)).shapeNumber());
         for (int row = 0; row < batch.size(); row++) {
-            long last = seriesOf[batch.seriesIndex(row)].tail;
+            long last = seriesOf[batch.seriesIndex(row)].tail();
             if (last == CachedSeries.NO_ROW
                     || shapeNumber(last) != numbers[batch.shapeIndex(row)]) {
                 return false;
@@ -235,38 +234,25 @@ public final class RowCache {
     private CachedSeries add(SeriesKey key, ToIntFunction<SeriesKey> idOf) {
         CachedSeries known = new CachedSeries(key, idOf.applyAsInt(key));
         series.reserve(); // first: if the heap refuses, it is in neither table
-        byId.add(hashOf(known.id()), known);
+        addById(known);
         series.add(key.hashCode(), known);
-        keyBytes += key.bytes().length;
-        highestId = Math.max(highestId, known.id());
-        if (known.id() > highestIdBefore) {
-            newSeries++;
-            longKeyBytes += Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
-        }
         return known;
     }
 
-    /**
-     * As {@link #series}, for keys in a log. Agents send their series in the same order each time,
-     * so the one that first came after the last is tried before any key is hashed. For one thread.
-     */
-    public Function<ByteReader, CachedSeries> seriesReader(ToIntFunction<SeriesKey> idOf) {
-        return new Function<>() {
-            private int next;
+    private void addById(CachedSeries added) {
+        byId.add(added);
+        int length = added.key().bytes().length;
+        keyBytes += length;
+        highestId = Math.max(highestId, added.id());
+        if (added.id() > highestIdBefore) {
+            newSeries++;
+            longKeyBytes += Math.max(0, length - USUAL_KEY_BYTES);
+        }
+    }
 
-            @Override
-            public CachedSeries apply(ByteReader in) {
-                if (next >= series.size() || !in.skipSeries(series.get(next).key())) {
-                    SeriesKey key = in.readSeries();
-                    next = series.indexOf(key.hashCode(), other -> other.key().equals(key));
-                    if (next < 0) {
-                        next = series.size();
-                        add(key, idOf);
-                    }
-                }
-                return series.get(next++);
-            }
-        };
+    /** Begins to fill a new cache from a log. */
+    public ReplayedSeries beginReplay() {
+        return new ReplayedSeries(series, this::addById);
     }
 
     /** With the cache's numbers for strings. */
@@ -293,12 +279,12 @@ public final class RowCache {
         long[] target = chunks[chunk];
         int at = used;
         target[at] = time;
-        target[at + 1] = to.tail << LAYOUT_BITS | layout.number();
+        target[at + 1] = to.tail() << LAYOUT_BITS | layout.number();
         target[at + 2] |= stamp;
         used += layout.longs();
         savedBytes += (long) Long.BYTES * layout.savedLongs();
         to.add(time);
-        to.tail = (long) chunk << CHUNK_BITS | at;
+        to.setTail((long) chunk << CHUNK_BITS | at);
     }
 
     private void addChunk(int longsMin) {
@@ -383,13 +369,7 @@ public final class RowCache {
 
     /** The same by the number of the series. */
     public CachedSeries held(int id) {
-        return byId.first(hashOf(id));
-    }
-
-    /** No two numbers have the same. */
-    private static int hashOf(int id) {
-        int spread = id * SPREAD;
-        return spread ^ spread >>> Short.SIZE;
+        return byId.get(id);
     }
 
     /**
@@ -403,7 +383,7 @@ public final class RowCache {
         long[] places = new long[some.size()];
         long[] oldest = new long[places.length];
         for (int i = 0; i < places.length; i++) {
-            places[i] = some.get(i).tail;
+            places[i] = some.get(i).tail();
             oldest[i] = some.get(i).oldestBefore(from);
         }
         while (stepBack(places, oldest)) {
@@ -437,11 +417,11 @@ public final class RowCache {
 
     public CacheSize size() {
         long ofRows = bytes + stamps.bytes() + layouts.heapBytes();
-        long ofNewSeries = (long) SERIES_BYTES * newSeries + longKeyBytes;
+        long ofNewSeries = (long) NEW_SERIES_BYTES * newSeries + longKeyBytes;
         long beyondFew = Math.max(0, ofRows - (long) FEW_ROWS_BYTES * series.size());
         double unpacking = beyondFew == 0 ? 0 : 1 + (double) savedBytes / ofRows;
         return new CacheSize(
-                ofRows + (long) SERIES_BYTES * series.size() + keyBytes,
+                ofRows + (long) SERIES_BYTES * series.size() + byId.heapBytes() + keyBytes,
                 ofRows + ofNewSeries,
                 (long) (beyondFew * unpacking) + ofNewSeries);
     }
@@ -480,7 +460,9 @@ public final class RowCache {
         long first = trail.firstAbove(stamp);
         long rest = StampTable.rest(stamp);
         long oldest = of.oldestBefore(from);
-        for (long place = of.tail; place >= first && time(place) >= oldest; place = before(place)) {
+        for (long place = of.tail();
+                place >= first && time(place) >= oldest;
+                place = before(place)) {
             int number = stampNumber(place);
             if (from <= time(place)
                     && time(place) <= to

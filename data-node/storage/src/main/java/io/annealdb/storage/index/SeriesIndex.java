@@ -5,6 +5,7 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
+import io.annealdb.points.keyed.KeyList;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.ShardScrub;
@@ -21,12 +22,12 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
@@ -216,11 +217,20 @@ public final class SeriesIndex implements Closeable {
      * @param keys in their order
      */
     public int[] numbersOf(int count, Iterable<SeriesKey> keys) {
+        return numbersBy(lookup -> lookup.ofSorted(count, keys.iterator()));
+    }
+
+    /** The same of keys in any order. */
+    public int[] numbersOf(KeyList keys) {
+        return keys.size() == 0 ? new int[0] : numbersBy(lookup -> lookup.ofUnsorted(keys));
+    }
+
+    private int[] numbersBy(Function<BulkLookup, int[]> search) {
         int attempt = 0;
         while (true) {
             int[] found;
             try {
-                found = lookUp(count, keys.iterator());
+                found = lookUp(search);
             } catch (DamagedSeriesException e) {
                 packer.awaitRepair(e, attempt++);
                 continue;
@@ -254,31 +264,16 @@ public final class SeriesIndex implements Closeable {
         return packer.meaning();
     }
 
-    /** In one walk through the files. */
-    private int[] lookUp(int count, Iterator<SeriesKey> keys) {
-        int[] found = new int[count];
+    private int[] lookUp(Function<BulkLookup, int[]> search) {
         List<SeriesFile> files;
         synchronized (this) {
             files = catalog.pinned();
         }
         try {
-            List<SeriesFile.Finder> finders = files.stream().map(SeriesFile::finder).toList();
-            int last = 0; // neighbours are mostly in one file
-            for (int at = 0; at < count; at++) {
-                SeriesKey key = keys.next();
-                found[at] = -1;
-                for (int tried = 0; tried < finders.size() && found[at] < 0; tried++) {
-                    last = tried == 0 ? last : (last + 1) % finders.size();
-                    found[at] = finders.get(last).find(key);
-                }
-                if (found[at] < 0) {
-                    found[at] = idOf(key);
-                }
-            }
+            return search.apply(new BulkLookup(files, this::idOf));
         } finally {
             files.forEach(SeriesFile::unpin);
         }
-        return found;
     }
 
     private void countHeap() {

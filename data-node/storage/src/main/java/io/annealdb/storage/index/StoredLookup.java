@@ -22,7 +22,7 @@ final class StoredLookup {
      * Once such a part of a file's series was searched for, all of it is read into the table: a
      * search costs about as much as reading that many keys in a row.
      */
-    private static final int SEARCHED_SHARE = 24;
+    static final int SEARCHED_SHARE = 24;
 
     /** A table that has had no room so many times its size holds series that nobody writes. */
     private static final int REFUSALS_PER_ENTRY = 4;

@@ -3,6 +3,7 @@ package io.annealdb.storage.series;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.keyed.KeyList;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
 import java.io.IOException;
@@ -148,6 +149,20 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         TableCursor cursor = keys.cursor();
         boolean found = cursor.seek(wanted, wanted.length) && cursor.isAt(wanted, wanted.length);
         return found ? cursor.number() : -1;
+    }
+
+    /**
+     * Reads all keys, and looks each up in a list.
+     *
+     * @param into receives the numbers, at the indexes of the list
+     */
+    public void findAll(KeyList wanted, int[] into) {
+        for (TableCursor cursor = keys.cursor(); cursor.next(); ) {
+            int index = wanted.indexOf(cursor.key(), cursor.length());
+            if (index >= 0) {
+                into[index] = cursor.number();
+            }
+        }
     }
 
     /** Finds keys that come in order, one after another. For one thread. */
@@ -305,7 +320,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     }
 
     /** False if the file's filter rules the key out. */
-    boolean mayHold(byte[] key) {
+    public boolean mayHold(byte[] key) {
         return filter().mayHold(KeyFilter.hash(key, key.length)) != 0;
     }
 

@@ -12,7 +12,6 @@ import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.Quarantine;
 import io.annealdb.storage.log.Journal;
-import io.annealdb.storage.log.RecordScan;
 import io.annealdb.storage.log.ShardLog;
 import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.FieldTypes;
@@ -30,7 +29,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Makes or finds a shard in its two folders. Whatever is gone or broken there is said through the
@@ -240,9 +238,7 @@ public final class ShardOpening {
         opened.forEach(types::addAll);
         RowCache cache = new RowCache(opened.isEmpty() ? -1 : services.index().highestNumber());
         ShardLog.Opened log =
-                openLog(
-                        remaining.firstSegment(),
-                        () -> new LogReplay(cache, types, services.index(), this::damaged));
+                openLog(remaining.firstSegment(), new LogReplay(cache, types, this::damaged));
         boolean lost =
                 missing
                         || !damage.isEmpty()
@@ -396,19 +392,25 @@ public final class ShardOpening {
         manifest.withNoDeleteApplied().replace(directory, dataFolder);
     }
 
-    private ShardLog.Opened openLog(long firstSegment, Supplier<RecordScan.Visitor> replay)
-            throws IOException {
+    private ShardLog.Opened openLog(long firstSegment, LogReplay replay) throws IOException {
         directory.makeFolder(logFolder);
         if (ShardLog.anyBefore(directory, logFolder, firstSegment)) {
             directory.forceFolder(dataFolder); // the manifest that lets them go must not be lost
         }
         ShardLog.Opened opened =
-                ShardLog.open(directory, logFolder, firstSegment, services.syncs(), replay);
+                ShardLog.open(
+                        directory, logFolder, firstSegment, services.syncs(), replay::segment);
         if (opened.gone()) {
             missing = true;
         }
         if (!opened.losses().isEmpty() && !missing && isLogDamageNew()) {
             damaged("log " + logFolder + ": " + opened.damage());
+        }
+        try {
+            replay.finish(services.index());
+        } catch (IOException | RuntimeException e) {
+            opened.log().close();
+            throw e;
         }
         return opened;
     }

@@ -42,7 +42,9 @@ class OvertakenRowsTest {
 
     private long[] places() {
         List<Long> places = new ArrayList<>();
-        for (long at = cache.held(SERIES).tail; at != CachedSeries.NO_ROW; at = cache.before(at)) {
+        for (long at = cache.held(SERIES).tail();
+                at != CachedSeries.NO_ROW;
+                at = cache.before(at)) {
             places.add(0, at);
         }
         return places.stream().mapToLong(Long::longValue).toArray();

@@ -14,7 +14,6 @@ import io.annealdb.points.codec.ByteWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -57,11 +56,17 @@ class RowCacheTest {
         }
         ByteReader in = new ByteReader(log.toBytes(), 0, log.toBytes().length);
         RowCache cache = new RowCache();
-        Function<ByteReader, CachedSeries> reader =
-                cache.seriesReader(key -> Integer.parseInt(key.tag("host")));
-        for (int host : hosts) {
-            assertThat(reader.apply(in)).isNotNull().isSameAs(cache.held(host));
+        ReplayedSeries replayed = cache.beginReplay();
+
+        var read = IntStream.of(hosts).mapToObj(host -> replayed.read(in)).toList();
+        replayed.finish(new int[] {0, 1, 10, 2, 3, 4});
+
+        for (int at = 0; at < hosts.length; at++) {
+            assertThat(read.get(at).key().tag("host")).isEqualTo("" + hosts[at]);
+            assertThat(read.get(at)).isSameAs(cache.held(hosts[at]));
         }
+        assertThat(cache.held(5)).isNull();
+        assertThat(cache.held(16)).isNull();
         in.end();
         assertThat(cache.seriesByKey()).hasSize(6);
     }
@@ -147,7 +152,7 @@ class RowCacheTest {
 
     private static long[] places(RowCache cache, int rows) {
         long[] places = new long[rows];
-        long place = cache.held(KEY).tail;
+        long place = cache.held(KEY).tail();
         for (int row = rows - 1; row >= 0; row--) {
             places[row] = place;
             place = cache.before(place);

@@ -62,6 +62,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -263,7 +264,11 @@ public final class DataNode implements Closeable {
         HttpServer api =
                 ClientSide.serve(
                         around, parts, http, repairs, () -> trouble(disk, scheduler), opened);
-        swimStart.ifPresent(prepared -> scheduler.execute(prepared::start));
+        swimStart.ifPresent(
+                prepared -> {
+                    parts.images().onChange(image -> prepared.startIfSeeded(scheduler));
+                    prepared.startIfSeeded(scheduler);
+                });
         if (config.cluster().warmsUp()) {
             warmUp(() -> api.requests() + answers.calls(), steady, scheduler);
         }
@@ -330,16 +335,24 @@ public final class DataNode implements Closeable {
     }
 
     private SwimStart prepareSwim(String host, InetSocketAddress bind, Optional<ClusterTls> tls) {
-        List<String> seeds =
-                parts.image().dataNodes().stream()
-                        .filter(node -> !node.id().equals(parts.self()))
-                        .map(DataNodeInfo::gossipAddress)
-                        .filter(address -> !address.isEmpty())
-                        .toList();
-        SwimMembership.Settings settings =
-                new SwimMembership.Settings(
-                        parts.image().clusterId(), parts.self(), host, bind, seeds, tls);
+        Supplier<SwimMembership.Settings> settings =
+                () ->
+                        new SwimMembership.Settings(
+                                parts.image().clusterId(),
+                                parts.self(),
+                                host,
+                                bind,
+                                swimSeeds(),
+                                tls);
         return parts.follow(listener -> opened.keep(SwimStart.prepare(settings, listener)));
+    }
+
+    private List<String> swimSeeds() {
+        return parts.image().dataNodes().stream()
+                .filter(node -> !node.id().equals(parts.self()))
+                .map(DataNodeInfo::gossipAddress)
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     /**

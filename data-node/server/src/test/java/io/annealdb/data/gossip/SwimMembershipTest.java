@@ -87,6 +87,37 @@ class SwimMembershipTest {
     }
 
     @Test
+    void aNodeThatIsAloneStartsGossipOnceWhenAPeerComes() {
+        var bind = new InetSocketAddress("127.0.0.1", ports.next());
+        List<String> seeds = new ArrayList<>();
+        List<Runnable> tasks = new ArrayList<>();
+        try (SwimStart one =
+                SwimStart.prepare(
+                        () ->
+                                new SwimMembership.Settings(
+                                        "c",
+                                        new NodeId(1),
+                                        "127.0.0.1",
+                                        bind,
+                                        seeds,
+                                        Optional.empty()),
+                        NOBODY)) {
+            one.startIfSeeded(tasks::add);
+            assertThat(tasks).isEmpty();
+
+            int second = ports.next();
+            start("c", 2, second, NOBODY);
+            seeds.add("127.0.0.1:" + second);
+            one.startIfSeeded(tasks::add);
+            one.startIfSeeded(tasks::add);
+            assertThat(tasks).hasSize(1);
+
+            tasks.get(0).run();
+            await().atMost(Duration.ofSeconds(60)).until(() -> one.live().contains(new NodeId(2)));
+        }
+    }
+
+    @Test
     void noClassButSwimsIsTakenFromTheWire() throws Exception {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -21,8 +22,7 @@ public final class Anneal {
         System.setOut(utf8(FileDescriptor.out));
         System.setErr(utf8(FileDescriptor.err));
         System.setProperty("java.util.logging.config.class", NoLog.class.getName());
-        // Netty would set up the flight recorder for events of its buffers: a tenth of a start.
-        System.getProperties().putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
+        configureNetty();
         CommandContext context =
                 new CommandContext(
                         Terminal.ofProcess(System.getenv()),
@@ -33,6 +33,19 @@ public final class Anneal {
         int exitCode = RootCommand.run(context, arguments);
         System.out.flush();
         System.exit(exitCode);
+    }
+
+    /** There are three copies of it: gRPC's, Ratis's and that of gossip. */
+    private static void configureNetty() {
+        Properties settings = System.getProperties();
+        // It would set up the flight recorder for events of its buffers: a tenth of a start.
+        settings.putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
+        // Each thread's pool grows in chunks of 8 KiB << order. gRPC's largest buffer has 1 MiB,
+        // and
+        // messages of Raft and gossip are small.
+        settings.putIfAbsent("io.grpc.netty.shaded.io.netty.allocator.maxOrder", "7");
+        settings.putIfAbsent("org.apache.ratis.thirdparty.io.netty.allocator.maxOrder", "5");
+        settings.putIfAbsent("io.netty.allocator.maxOrder", "4");
     }
 
     /** Set up when it is first needed: most commands need none. */

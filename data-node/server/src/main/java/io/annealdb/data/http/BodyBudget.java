@@ -44,8 +44,16 @@ final class BodyBudget {
 
     /** An array of at least so many bytes, with anything in it. */
     byte[] array(int bytes) {
-        byte[] spare = bytes < SPARE_BYTES_MIN ? null : spares.poll();
-        return spare != null && spare.length >= bytes ? spare : new byte[bytes];
+        if (bytes < SPARE_BYTES_MIN) {
+            return new byte[bytes];
+        }
+        byte[] spare = spares.poll();
+        if (spare != null && spare.length >= bytes) {
+            return spare;
+        }
+        // Rounded up, so that it serves a next body that is a little longer.
+        return new byte
+                [bytes > SPARE_BYTES_MAX ? bytes : bytes + Math.floorMod(-bytes, SPARE_BYTES_MIN)];
     }
 
     /** Takes back an array that nobody looks at any more. */

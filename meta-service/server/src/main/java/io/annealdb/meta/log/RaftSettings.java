@@ -22,6 +22,9 @@ final class RaftSettings {
 
     private static final long ELECTION_MILLIS_MAX = 1_400;
 
+    /** A start reads these zeros byte by byte. */
+    private static final int PREALLOCATED_BYTES = 64 << 10;
+
     private RaftSettings() {}
 
     static RaftProperties of(
@@ -35,6 +38,11 @@ final class RaftSettings {
         RaftServerConfigKeys.setStorageDir(settings, List.of(dir.toFile()));
         elections(settings, members);
         snapshots(settings, tuning);
+        // The least that Ratis takes: the largest entry with its length and checksum.
+        RaftServerConfigKeys.Log.setWriteBufferSize(
+                settings,
+                SizeInBytes.valueOf(
+                        RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_DEFAULT.getSize() + 8));
         // Any member answers a read that must see all that was acknowledged before it.
         RaftServerConfigKeys.Read.setOption(
                 settings, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
@@ -65,7 +73,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(
                 settings, SizeInBytes.valueOf(tuning.segmentBytesMax()));
         RaftServerConfigKeys.Log.setPreallocatedSize(
-                settings, SizeInBytes.valueOf(Math.min(1 << 20, tuning.segmentBytesMax())));
+                settings,
+                SizeInBytes.valueOf(Math.min(PREALLOCATED_BYTES, tuning.segmentBytesMax())));
         RaftServerConfigKeys.Log.setPurgeGap(settings, 1);
         // A member that was away for a moment catches up from the log.
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(settings, tuning.snapshotEntries());

@@ -30,6 +30,10 @@ public record DevNode(String name, Kind kind, String address, Map<String, String
             this.keys = keys;
         }
 
+        List<ConfigKey> keys() {
+            return keys;
+        }
+
         String command() {
             return command;
         }

@@ -1,8 +1,9 @@
 package io.annealdb.cli.dev;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.wire.FreePorts;
 import java.io.IOException;
@@ -23,8 +24,8 @@ import java.util.random.RandomGenerator;
  * </pre>
  */
 public final class PortsFile {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    /** The streaming API: a mapper would add hundreds of classes to each start. */
+    private static final JsonFactory JSON = new JsonFactory();
 
     private final Path file;
     private final Map<String, Map<String, Integer>> ports;
@@ -39,14 +40,36 @@ public final class PortsFile {
         if (!Files.exists(file)) {
             return new PortsFile(file, new LinkedHashMap<>());
         }
-        try {
-            return new PortsFile(file, JSON.readValue(file.toFile(), new TypeReference<>() {}));
+        try (JsonParser in = JSON.createParser(file.toFile())) {
+            return new PortsFile(file, read(in));
         } catch (IOException e) {
             throw CommandFailure.failed(
                     file
                             + " cannot be read: "
                             + firstLine(e)
                             + " Remove it to have ports picked anew.");
+        }
+    }
+
+    private static Map<String, Map<String, Integer>> read(JsonParser in) throws IOException {
+        Map<String, Map<String, Integer>> ports = new LinkedHashMap<>();
+        expect(in, JsonToken.START_OBJECT, "an object of nodes");
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+            Map<String, Integer> ofNode = new LinkedHashMap<>();
+            ports.put(in.currentName(), ofNode);
+            expect(in, JsonToken.START_OBJECT, "an object of ports");
+            while (in.nextToken() == JsonToken.FIELD_NAME) {
+                expect(in, JsonToken.VALUE_NUMBER_INT, "a port number");
+                ofNode.put(in.currentName(), in.getIntValue());
+            }
+        }
+        return ports;
+    }
+
+    private static void expect(JsonParser in, JsonToken token, String what) throws IOException {
+        if (in.nextToken() != token) {
+            throw new IOException(
+                    "expected " + what + " in line " + in.currentLocation().getLineNr());
         }
     }
 
@@ -89,7 +112,18 @@ public final class PortsFile {
     /** Writes it, whole or not at all. */
     public void save() throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
-        Files.writeString(next, JSON.writeValueAsString(ports) + "\n");
+        try (JsonGenerator out = JSON.createGenerator(Files.newBufferedWriter(next))) {
+            out.useDefaultPrettyPrinter().writeStartObject();
+            for (Map.Entry<String, Map<String, Integer>> node : ports.entrySet()) {
+                out.writeObjectFieldStart(node.getKey());
+                for (Map.Entry<String, Integer> port : node.getValue().entrySet()) {
+                    out.writeNumberField(port.getKey(), port.getValue());
+                }
+                out.writeEndObject();
+            }
+            out.writeEndObject();
+            out.writeRaw('\n');
+        }
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 

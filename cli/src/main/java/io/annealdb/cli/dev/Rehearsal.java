@@ -1,5 +1,6 @@
 package io.annealdb.cli.dev;
 
+import io.annealdb.cli.config.ConfigFile;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.node.NodeLogs;
 import io.annealdb.cli.node.NodeStarter;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -89,6 +91,7 @@ public final class Rehearsal {
         try {
             Rehearsal rehearsal = new Rehearsal(context, dir, commands);
             NodeLogs.byNode(rehearsal.folder.logs(), "meta-1");
+            rehearsal.readConfiguration();
             rehearsal.firstStart();
             rehearsal.laterStart();
             try (ThreadScheduler threads = new ThreadScheduler("rehearsal")) {
@@ -113,10 +116,19 @@ public final class Rehearsal {
         return DevPlan.of(folder, wishes, context.random());
     }
 
+    /** As a node does that has a process of its own. */
+    private void readConfiguration() throws IOException {
+        DevNode node = plan.datas().get(0);
+        ConfigFile.read(
+                Files.writeString(folder.config(node.name()), node.toml()), node.kind().keys());
+    }
+
     private void firstStart() throws IOException {
         try (DevCluster cluster = started(plan)) {
             post("/query", "q=" + encoded("CREATE DATABASE rehearsal"));
             post(WRITE, lines(0, FEW_LINES));
+            get("/health");
+            get("/metrics");
             for (int batch = 1; batch <= LARGE_BATCHES; batch++) {
                 post(WRITE, lines(batch, MANY_LINES));
             }
@@ -163,7 +175,15 @@ public final class Rehearsal {
         return lines.toString();
     }
 
+    private void get(String path) throws IOException {
+        send(path, Optional.empty());
+    }
+
     private void post(String path, String body) throws IOException {
+        send(path, Optional.of(body));
+    }
+
+    private void send(String path, Optional<String> body) throws IOException {
         String form = "application/x-www-form-urlencoded";
         URL url = URI.create("http://" + plan.datas().get(0).address() + path).toURL();
         // As the warm-up asks: the classes of another client would be archived for nothing.
@@ -172,11 +192,14 @@ public final class Rehearsal {
             request.setReadTimeout((int) PATIENCE.toMillis());
             request.setRequestProperty("Content-Type", path.equals(WRITE) ? "text/plain" : form);
             request.setRequestProperty("Accept-Encoding", "gzip");
-            request.setDoOutput(true);
-            request.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            if (body.isPresent()) {
+                request.setDoOutput(true);
+                request.getOutputStream().write(body.get().getBytes(StandardCharsets.UTF_8));
+            }
             int status = request.getResponseCode();
             if (status / 100 != 2) {
-                throw new IOException("POST " + path + " was answered with " + status);
+                throw new IOException(
+                        request.getRequestMethod() + " " + path + " was answered with " + status);
             }
             request.getInputStream().readAllBytes();
         } finally {

@@ -31,6 +31,7 @@ final class StartScript {
                     "-XX:GCLockerRetryAllocationCount=",
                     "-XX:SharedArchiveFile=",
                     "-Xlog:cds",
+                    "-Djava.locale.providers=",
                     "-XX:Tier0",
                     "-XX:Tier3",
                     "-XX:Tier4",

@@ -16,6 +16,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DevPlanTest {
     @TempDir Path dir;
@@ -101,9 +103,10 @@ class DevPlanTest {
                 .hasMessageContaining("made with 1 meta nodes");
     }
 
-    @Test
-    void anUnreadablePortsFileIsNamed() throws IOException {
-        Files.writeString(folder.ports(), "{");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "[]", "{\"data-1\":1}", "{\"data-1\":{\"http\":null}}"})
+    void anUnreadablePortsFileIsNamed(String text) throws IOException {
+        Files.writeString(folder.ports(), text);
         assertThatThrownBy(() -> plan(nothing()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(folder.ports().toString());

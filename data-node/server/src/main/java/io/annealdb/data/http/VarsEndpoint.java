@@ -1,6 +1,7 @@
 package io.annealdb.data.http;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Suppliers;
 import io.annealdb.data.monitor.Statistic;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +16,9 @@ import java.util.function.Supplier;
  */
 final class VarsEndpoint implements Endpoint {
     private final Supplier<List<Statistic>> statistics;
-    private final ObjectMapper json = new ObjectMapper();
+
+    /** Made when first needed: it loads hundreds of classes. */
+    private final Supplier<ObjectMapper> json = Suppliers.memoize(() -> new ObjectMapper());
 
     VarsEndpoint(Supplier<List<Statistic>> statistics) {
         this.statistics = statistics;
@@ -34,6 +37,6 @@ final class VarsEndpoint implements Endpoint {
                 all.put("memstats", each.values()); // InfluxDB tells of its memory twice
             }
         }
-        exchange.reply(200, "application/json", json.writeValueAsString(all) + "\n");
+        exchange.reply(200, "application/json", json.get().writeValueAsString(all) + "\n");
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.meta.client.account;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,7 +27,9 @@ public final class PasswordMemory {
     /** So that guesses cannot take all threads of the HTTP server. */
     private static final int WAITING_MAX = 32;
 
-    private final HashFunction digest;
+    /** Made when first needed: it loads the JDK's cryptography providers. */
+    private final Supplier<HashFunction> digest;
+
     private final Cache<HashCode, Boolean> answers =
             CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).build();
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
@@ -43,7 +47,7 @@ public final class PasswordMemory {
         wrong = new WrongGuesses(clock);
         byte[] key = new byte[KEY_BYTES];
         random.nextBytes(key);
-        digest = Hashing.hmacSha256(key);
+        digest = Suppliers.memoize(() -> Hashing.hmacSha256(key));
         comparing = new Semaphore(comparingMax);
     }
 
@@ -98,6 +102,6 @@ public final class PasswordMemory {
     }
 
     private HashCode question(PasswordHash hash, String password) {
-        return digest.hashString(hash.text() + '\0' + password, StandardCharsets.UTF_8);
+        return digest.get().hashString(hash.text() + '\0' + password, StandardCharsets.UTF_8);
     }
 }

@@ -3,6 +3,7 @@ package io.annealdb.meta.client.account;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -10,6 +11,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -22,7 +24,9 @@ public final class UserToken {
     private static final Map<String, String> MACS =
             Map.of("HS256", "HmacSHA256", "HS384", "HmacSHA384", "HS512", "HmacSHA512");
 
-    private final ObjectMapper json = new ObjectMapper();
+    /** Made when first needed: it loads hundreds of classes. */
+    private final Supplier<ObjectMapper> json = Suppliers.memoize(() -> new ObjectMapper());
+
     private final byte[] secret;
 
     /**
@@ -37,7 +41,7 @@ public final class UserToken {
 
     /** A token for a user, signed with HS256. */
     public String sign(String user, Instant expires) {
-        ObjectNode claims = json.createObjectNode();
+        ObjectNode claims = json.get().createObjectNode();
         claims.put("username", user).put("exp", expires.getEpochSecond());
         return signed("{\"alg\":\"HS256\",\"typ\":\"JWT\"}", claims.toString());
     }
@@ -103,7 +107,7 @@ public final class UserToken {
 
     private JsonNode decoded(String part) {
         try {
-            return json.readTree(bytes(part));
+            return json.get().readTree(bytes(part));
         } catch (IOException e) {
             throw AccessRefusedException.unknown("token is malformed");
         }

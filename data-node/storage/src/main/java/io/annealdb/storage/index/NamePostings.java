@@ -169,6 +169,22 @@ final class NamePostings implements Names {
         return at < 0 ? new RoaringBitmap() : series(at);
     }
 
+    @Override
+    public RoaringBitmap of(String name, RoaringBitmap among) {
+        int at = find(name);
+        return at < 0
+                ? new RoaringBitmap()
+                : RoaringBitmap.and(series[at] >= 0 ? series(at) : shared[~series[at]], among);
+    }
+
+    @Override
+    public long postingsBytes(String name) {
+        int at = find(name);
+        return at < 0 || series[at] >= 0
+                ? 0
+                : MEMBER_BYTES * shared[~series[at]].getLongCardinality();
+    }
+
     private RoaringBitmap series(int at) {
         return series[at] >= 0 ? RoaringBitmap.bitmapOf(series[at]) : shared[~series[at]].clone();
     }
@@ -182,13 +198,14 @@ final class NamePostings implements Names {
     }
 
     @Override
-    public RoaringBitmap matching(TextPattern pattern) {
+    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among) {
         IntStream candidates =
                 triedBy(pattern) < count
                         ? pattern.prefixes().stream().mapToInt(prefix -> find(prefix.text()))
                         : IntStream.range(0, count);
         RoaringBitmap found = new RoaringBitmap();
         candidates.filter(at -> at >= 0 && pattern.find(name(at))).forEach(at -> addTo(found, at));
+        found.and(among);
         return found;
     }
 

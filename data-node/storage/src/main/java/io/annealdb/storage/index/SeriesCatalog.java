@@ -12,6 +12,7 @@ import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -95,9 +96,7 @@ final class SeriesCatalog {
         forEachSet(
                 set -> {
                     if (RoaringBitmap.intersects(among, set.numbers())) {
-                        found.or(
-                                RoaringBitmap.and(
-                                        among, new Selection(set, matches).of(predicate, among)));
+                        found.or(new Selection(set, matches).of(predicate, among));
                     }
                 });
         return withoutGone(found);
@@ -160,14 +159,19 @@ final class SeriesCatalog {
     /**
      * The values that some series have.
      *
+     * @param measurement that of all these series, if it is known
      * @param keys the tags asked for
      */
-    Page<TagValue> tagValues(RoaringBitmap some, Set<String> keys, Page.Wanted<TagValue> wanted) {
+    Page<TagValue> tagValues(
+            RoaringBitmap some,
+            Optional<String> measurement,
+            Set<String> keys,
+            Page.Wanted<TagValue> wanted) {
         Page.Builder<TagValue> page = new Page.Builder<>(wanted);
         forEachSet(
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
-                        new SubsetValues(set, some, keys, wanted.after(), page).addAll();
+                        new SubsetValues(set, some, keys, wanted.after(), page).addAll(measurement);
                     }
                 });
         return page.build();

@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.storage.series.PostingsCache;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,6 +16,11 @@ public final class SeriesHeap {
     /** Keys are copied while they go into a file, and new ones come meanwhile. */
     private static final int NEWEST_SHARE = 3;
 
+    /** Of the whole heap, beside the limit. */
+    private static final int POSTINGS_SHARE = 64;
+
+    private final PostingsCache postings =
+            new PostingsCache(Runtime.getRuntime().maxMemory() / POSTINGS_SHARE);
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
     private final List<Runnable> holders = new CopyOnWriteArrayList<>();
@@ -39,6 +45,10 @@ public final class SeriesHeap {
     /** What is taken, about. */
     public long bytes() {
         return bytes.get();
+    }
+
+    PostingsCache postings() {
+        return postings;
     }
 
     void add(long more) {
@@ -73,6 +83,7 @@ public final class SeriesHeap {
 
     /** Has all give back what they can. */
     public void makeRoom() {
+        postings.clear();
         holders.forEach(Runnable::run);
     }
 }

@@ -16,6 +16,7 @@ import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
+import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -276,6 +277,10 @@ public final class SeriesIndex implements Closeable {
         }
     }
 
+    PostingsCache postingsCache() {
+        return heap.postings();
+    }
+
     private void countHeap() {
         long bytes = closed ? 0 : numbers.heapBytes();
         heap.add(bytes - heapBytes);
@@ -517,11 +522,15 @@ public final class SeriesIndex implements Closeable {
     /**
      * The values that some series have.
      *
+     * @param measurement that of all these series, if it is known
      * @param keys the tags asked for
      */
     public Page<TagValue> tagValues(
-            RoaringBitmap some, Set<String> keys, Page.Wanted<TagValue> wanted) {
-        return catalog.tagValues(some, keys, wanted);
+            RoaringBitmap some,
+            Optional<String> measurement,
+            Set<String> keys,
+            Page.Wanted<TagValue> wanted) {
+        return catalog.tagValues(some, measurement, keys, wanted);
     }
 
     public synchronized int size() {

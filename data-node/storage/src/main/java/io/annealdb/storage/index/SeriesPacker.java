@@ -118,7 +118,9 @@ final class SeriesPacker {
     /** Empty if it is damaged: the shards name its series again. */
     private Optional<SeriesFile> openFile(String path, Runnable whenDamaged) throws IOException {
         try {
-            return Optional.of(SeriesFile.open(directory, path, whenDamaged));
+            return Optional.of(
+                    SeriesFile.open(
+                            directory, path, Optional.of(index.postingsCache()), whenDamaged));
         } catch (DamagedSeriesException | NoSuchFileException | FileNotFoundException e) {
             LOG.warn("{} cannot be used ({}). {}", path, e.getMessage(), SeriesIndex.LOST);
             return Optional.empty();
@@ -138,7 +140,12 @@ final class SeriesPacker {
                 content.writeTo(out);
                 out.end();
             }
-            SeriesFile file = SeriesFile.open(directory, path, () -> noteDamage(number));
+            SeriesFile file =
+                    SeriesFile.open(
+                            directory,
+                            path,
+                            Optional.of(index.postingsCache()),
+                            () -> noteDamage(number));
             names.put(file, number);
             return file;
         } catch (IOException | RuntimeException e) {

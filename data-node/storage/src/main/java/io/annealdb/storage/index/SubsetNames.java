@@ -147,6 +147,6 @@ final class SubsetNames {
     }
 
     private RoaringBitmap membersOf(String measurement) {
-        return RoaringBitmap.and(set.measurements().of(measurement), some);
+        return set.measurements().of(measurement, some);
     }
 }

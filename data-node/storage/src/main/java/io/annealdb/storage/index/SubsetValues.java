@@ -6,6 +6,7 @@ import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -53,25 +54,28 @@ final class SubsetValues {
         this.tags = wanted.stream().filter(set.tags()::contains).sorted().toArray(String[]::new);
     }
 
-    void addAll() {
+    /**
+     * @param only the measurement of all the series, if it is known
+     */
+    void addAll(Optional<String> only) {
         if (tags.length == 0) {
             return;
         }
         long valuesCost =
                 Arrays.stream(tags).mapToLong(tag -> LOOKUP_COST + set.values(tag).size()).sum();
         String first = after == null ? "" : after.measurement();
-        new SubsetNames(set, some)
-                .forEachMeasurement(
-                        null,
-                        name -> {
-                            if (page.isLeftOut(new TagValue(name, "", ""))) {
-                                return false;
-                            }
-                            if (name.compareTo(first) >= 0) {
-                                add(name, valuesCost);
-                            }
-                            return true;
-                        });
+        Names.Visitor visitor =
+                name -> {
+                    if (page.isLeftOut(new TagValue(name, "", ""))) {
+                        return false;
+                    }
+                    if (name.compareTo(first) >= 0) {
+                        add(name, valuesCost);
+                    }
+                    return true;
+                };
+        only.ifPresentOrElse(
+                visitor::name, () -> new SubsetNames(set, some).forEachMeasurement(null, visitor));
     }
 
     private void add(String measurement, long valuesCost) {

@@ -41,7 +41,7 @@ final class FileNames implements Names {
     static RoaringBitmap of(SortedTable table, byte[] term) {
         RoaringBitmap found = new RoaringBitmap();
         TableCursor cursor = table.cursor();
-        if (cursor.seek(term, term.length) && cursor.isAt(term, term.length)) {
+        if (cursor.seekExactly(term)) {
             Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
         }
         return found;
@@ -73,6 +73,26 @@ final class FileNames implements Names {
         return of(table, Terms.named(start, name));
     }
 
+    @Override
+    public RoaringBitmap of(String name, RoaringBitmap among) {
+        byte[] term = Terms.named(start, name);
+        RoaringBitmap found = new RoaringBitmap();
+        TableCursor cursor = table.cursor();
+        if (cursor.seekExactly(term)) {
+            Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo(), among);
+            found.and(among);
+        }
+        return found;
+    }
+
+    /** Those of its chunk. */
+    @Override
+    public long postingsBytes(String name) {
+        byte[] term = Terms.named(start, name);
+        int chunk = table.chunkOf(term, term.length, 0);
+        return chunk < table.chunkCount() ? table.bytesOf(chunk, chunk + 1) : 0;
+    }
+
     /** In one pass over the table. */
     @Override
     public RoaringBitmap ofAny(List<String> names) {
@@ -90,7 +110,7 @@ final class FileNames implements Names {
     }
 
     @Override
-    public RoaringBitmap matching(TextPattern pattern) {
+    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among) {
         Map<byte[], Boolean> wholeByTerm = new TreeMap<>(Arrays::compareUnsigned);
         for (Prefix prefix : pattern.prefixes()) {
             wholeByTerm.merge(
@@ -104,13 +124,18 @@ final class FileNames implements Names {
                             more
                                     && startsWith(cursor, term)
                                     && (!whole || cursor.length() == term.length);
-                            more = cursor.next()) {
+                            more = !whole && cursor.next()) {
                         if (isName(cursor) && pattern.find(name(cursor))) {
                             Numbers.addTo(
-                                    found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+                                    found,
+                                    cursor.bytes(),
+                                    cursor.valueFrom(),
+                                    cursor.valueTo(),
+                                    among);
                         }
                     }
                 });
+        found.and(among);
         return found;
     }
 

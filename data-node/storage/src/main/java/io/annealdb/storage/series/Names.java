@@ -12,6 +12,12 @@ public interface Names {
     /** The series that have a name; a bitmap of the caller's own. */
     RoaringBitmap of(String name);
 
+    /** The same among some series: the cost goes with these. */
+    RoaringBitmap of(String name, RoaringBitmap among);
+
+    /** How large the postings of a name are, about; reads none. */
+    long postingsBytes(String name);
+
     /** The series that have any of some names; a bitmap of the caller's own. */
     default RoaringBitmap ofAny(List<String> names) {
         RoaringBitmap found = new RoaringBitmap();
@@ -19,8 +25,8 @@ public interface Names {
         return found;
     }
 
-    /** The series of all names that match; a bitmap of the caller's own. */
-    RoaringBitmap matching(TextPattern pattern);
+    /** Those of some series whose name matches; a bitmap of the caller's own. */
+    RoaringBitmap matching(TextPattern pattern, RoaringBitmap among);
 
     /** How many names {@link #matching} tries, about. */
     int triedBy(TextPattern pattern);

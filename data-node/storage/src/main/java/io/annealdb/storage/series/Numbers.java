@@ -15,6 +15,9 @@ import org.roaringbitmap.RoaringBitmap;
 final class Numbers {
     private static final int GAPS_MAX = 32;
 
+    /** A smaller bitmap is decoded whole. */
+    private static final int IN_PLACE_BYTES_MIN = 4 << 10;
+
     private Numbers() {}
 
     static void write(RoaringBitmap numbers, ByteWriter out) {
@@ -64,12 +67,23 @@ final class Numbers {
         }
     }
 
+    /** Adds those that are among some series, and perhaps others. */
+    static void addTo(RoaringBitmap found, byte[] bytes, int from, int to, RoaringBitmap among) {
+        if (to - from < IN_PLACE_BYTES_MIN) {
+            addTo(found, bytes, from, to);
+        } else {
+            found.or(new StoredBitmap(bytes, from + 1, to, among).intersection());
+        }
+    }
+
     /** Whether any of some series is among them. */
     static boolean meet(RoaringBitmap some, byte[] bytes, int from, int to) {
         ByteReader in = new ByteReader(bytes, from, to);
         long count = in.readUnsigned();
         if (count == 0) {
-            return RoaringBitmap.intersects(some, bitmap(bytes, in.position(), to));
+            return to - from < IN_PLACE_BYTES_MIN
+                    ? RoaringBitmap.intersects(some, bitmap(bytes, in.position(), to))
+                    : new StoredBitmap(bytes, in.position(), to, some).intersects();
         }
         int number = 0;
         for (long i = 0; i < count; i++) {

@@ -58,31 +58,29 @@ public final class Selection {
         return !Iterables.all(pattern.prefixes(), Prefix::whole);
     }
 
-    /**
-     * Series of the set; a bitmap of the caller's own.
-     *
-     * @param among of these it has exactly those that match; of others it says nothing
-     */
+    /** Those of some series that are in the set and match; a bitmap of the caller's own. */
     public RoaringBitmap of(SeriesPredicate predicate, RoaringBitmap among) {
         if (predicate instanceof SeriesPredicate.MeasurementIs is) {
-            return series.measurements().of(is.name());
+            return series.measurements().of(is.name(), among);
         }
         if (predicate instanceof SeriesPredicate.MeasurementMatches measurement) {
             return matching(predicate, series.measurements(), measurement.pattern(), among);
         }
         if (predicate instanceof SeriesPredicate.SeriesIs is) {
             int number = series.find(is.key());
-            return number < 0 ? new RoaringBitmap() : RoaringBitmap.bitmapOf(number);
+            return number < 0 || !among.contains(number)
+                    ? new RoaringBitmap()
+                    : RoaringBitmap.bitmapOf(number);
         }
         if (predicate instanceof SeriesPredicate.TagIs is) {
             Names values = series.values(is.tag());
-            return is.value().isEmpty() ? without(values) : values.of(is.value());
+            return is.value().isEmpty() ? without(values, among) : values.of(is.value(), among);
         }
         if (predicate instanceof SeriesPredicate.TagMatches tag) {
             return matching(predicate, series.values(tag.tag()), tag.pattern(), among);
         }
         if (predicate instanceof SeriesPredicate.Not not) {
-            return RoaringBitmap.andNot(series.numbers(), of(not.inner(), among));
+            return RoaringBitmap.andNot(inSet(among), of(not.inner(), among));
         }
         if (predicate instanceof SeriesPredicate.All every) {
             return ofAll(every.parts(), among);
@@ -90,7 +88,11 @@ public final class Selection {
         if (predicate instanceof SeriesPredicate.Any any) {
             return isLongList(any) ? listed(any, among) : ofAny(any, among);
         }
-        return series.numbers().clone();
+        return inSet(among);
+    }
+
+    private RoaringBitmap inSet(RoaringBitmap some) {
+        return RoaringBitmap.and(some, series.numbers());
     }
 
     private static boolean isLongList(SeriesPredicate.Any any) {
@@ -106,15 +108,17 @@ public final class Selection {
     /** Looks names up once for all shards of a statement. */
     private RoaringBitmap listed(SeriesPredicate.Any names, RoaringBitmap among) {
         PatternMatches.Known known = matches.of(names);
-        if (!known.tried().contains(RoaringBitmap.and(among, series.numbers()))) {
-            known = known.and(series.numbers(), ofNames(names, among));
+        RoaringBitmap found = inSet(among);
+        if (!known.tried().contains(found)) {
+            known = known.and(series.numbers(), ofNames(names));
             matches.keep(names, known);
         }
-        return RoaringBitmap.and(known.matching(), series.numbers());
+        found.and(known.matching());
+        return found;
     }
 
     /** The measurements are looked up together, and so are the values of each tag. */
-    private RoaringBitmap ofNames(SeriesPredicate.Any names, RoaringBitmap among) {
+    private RoaringBitmap ofNames(SeriesPredicate.Any names) {
         RoaringBitmap found = new RoaringBitmap();
         List<String> measurements = new ArrayList<>();
         Map<String, List<String>> values = new HashMap<>();
@@ -124,7 +128,7 @@ public final class Selection {
             } else if (part instanceof SeriesPredicate.TagIs is && !is.value().isEmpty()) {
                 values.computeIfAbsent(is.tag(), first -> new ArrayList<>()).add(is.value());
             } else {
-                Bitmaps.addTo(found, of(part, among));
+                Bitmaps.addTo(found, of(part, series.numbers()));
             }
         }
         found.or(series.measurements().ofAny(measurements));
@@ -144,11 +148,11 @@ public final class Selection {
             if (part instanceof SeriesPredicate.All all && all.parts().size() > 1) {
                 if (!all.parts().get(0).equals(first)) {
                     first = all.parts().get(0);
-                    ofFirst = RoaringBitmap.and(of(first, among), among);
+                    ofFirst = of(first, among);
                 }
                 if (!ofFirst.isEmpty()) {
                     List<SeriesPredicate> others = all.parts().subList(1, all.parts().size());
-                    found.or(RoaringBitmap.and(ofFirst, ofAll(others, ofFirst)));
+                    found.or(ofAll(others, ofFirst));
                 }
             } else {
                 Bitmaps.addTo(found, of(part, among));
@@ -159,34 +163,13 @@ public final class Selection {
 
     private RoaringBitmap ofAll(List<SeriesPredicate> parts, RoaringBitmap among) {
         RoaringBitmap found = null;
-        for (SeriesPredicate part : parts) {
-            if (!(part instanceof SeriesPredicate.Every) && !searches(part)) {
-                found = narrowed(found, part, among);
+        for (SeriesPredicate part : IntersectionOrder.of(parts, series)) {
+            found = of(part, found == null ? among : found);
+            if (found.isEmpty()) {
+                break;
             }
         }
-        for (SeriesPredicate part : parts) {
-            if (searches(part)) {
-                found =
-                        narrowed(
-                                found,
-                                part,
-                                found == null ? among : RoaringBitmap.and(found, among));
-            }
-        }
-        return found == null ? series.numbers().clone() : found;
-    }
-
-    /**
-     * @param found what the parts before it have left, used up; null for the first part
-     */
-    private RoaringBitmap narrowed(RoaringBitmap found, SeriesPredicate part, RoaringBitmap among) {
-        if (found == null) {
-            return of(part, among);
-        }
-        if (!found.isEmpty()) {
-            found.and(of(part, among));
-        }
-        return found;
+        return found == null ? inSet(among) : found;
     }
 
     /**
@@ -197,11 +180,11 @@ public final class Selection {
             SeriesPredicate predicate, Names names, TextPattern pattern, RoaringBitmap among) {
         int tried = names.triedBy(pattern);
         if (tried < REMEMBERED_MIN) {
-            return byNames(names, pattern);
+            return byNames(names, pattern, among);
         }
         PatternMatches.Known known = matches.of(predicate);
-        RoaringBitmap open = RoaringBitmap.and(among, series.numbers());
-        open.andNot(known.tried());
+        RoaringBitmap found = inSet(among);
+        RoaringBitmap open = RoaringBitmap.andNot(found, known.tried());
         if (!open.isEmpty()) {
             long keys =
                     open.getLongCardinality()
@@ -209,10 +192,12 @@ public final class Selection {
             known =
                     KEY_COST * keys < tried
                             ? known.and(open, byKeys(predicate, open))
-                            : known.and(series.numbers(), byNames(names, pattern));
+                            : known.and(
+                                    series.numbers(), byNames(names, pattern, series.numbers()));
             matches.keep(predicate, known);
         }
-        return RoaringBitmap.and(known.matching(), series.numbers());
+        found.and(known.matching());
+        return found;
     }
 
     private RoaringBitmap byKeys(SeriesPredicate predicate, RoaringBitmap some) {
@@ -230,15 +215,15 @@ public final class Selection {
     }
 
     /** A missing tag counts as the empty text. */
-    private RoaringBitmap byNames(Names names, TextPattern pattern) {
-        RoaringBitmap found = names.matching(pattern);
+    private RoaringBitmap byNames(Names names, TextPattern pattern, RoaringBitmap among) {
+        RoaringBitmap found = names.matching(pattern, among);
         if (pattern.find("")) {
-            found.or(without(names));
+            found.or(without(names, among));
         }
         return found;
     }
 
-    private RoaringBitmap without(Names names) {
-        return RoaringBitmap.andNot(series.numbers(), names.ofAll());
+    private RoaringBitmap without(Names names, RoaringBitmap among) {
+        return RoaringBitmap.andNot(inSet(among), names.ofAll());
     }
 }

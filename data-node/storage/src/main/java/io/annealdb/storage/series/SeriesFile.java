@@ -46,7 +46,11 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     private volatile KeyFilter filter;
     private volatile LeastHashes leastHashes;
 
-    private SeriesFile(String path, Directory.ReadFile file, Runnable whenDamaged)
+    private SeriesFile(
+            String path,
+            Directory.ReadFile file,
+            Optional<PostingsCache> cache,
+            Runnable whenDamaged)
             throws IOException {
         super(path);
         this.bytes = file.size();
@@ -54,12 +58,15 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         this.source = new FileSource(path, file, whenDamaged);
         FileSource.Place keyChunks = footer.place(Footer.KEYS);
         FileSource.Place nameChunks = footer.place(Footer.NAMES);
-        this.keys = new SortedTable(source, Footer.HEAD_BYTES, () -> source.read(keyChunks));
+        this.keys =
+                new SortedTable(
+                        source, Footer.HEAD_BYTES, () -> source.read(keyChunks), Optional.empty());
         this.names =
                 new SortedTable(
                         source,
                         keyChunks.offset() + keyChunks.length(),
-                        () -> source.read(nameChunks));
+                        () -> source.read(nameChunks),
+                        cache);
         byte[] bitmap = source.read(footer.place(Footer.NUMBERS));
         this.numbers = Numbers.bitmap(bitmap, 0, bitmap.length);
         this.numbersBytes = numbers.getLongSizeInBytes();
@@ -80,9 +87,16 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
      */
     public static SeriesFile open(Directory directory, String path, Runnable whenDamaged)
             throws IOException {
+        return open(directory, path, Optional.empty(), whenDamaged);
+    }
+
+    /** The same for one that is queried. */
+    public static SeriesFile open(
+            Directory directory, String path, Optional<PostingsCache> cache, Runnable whenDamaged)
+            throws IOException {
         Directory.ReadFile file = directory.open(path);
         try {
-            return new SeriesFile(path, file, whenDamaged);
+            return new SeriesFile(path, file, cache, whenDamaged);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -147,8 +161,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
 
     private int search(byte[] wanted) {
         TableCursor cursor = keys.cursor();
-        boolean found = cursor.seek(wanted, wanted.length) && cursor.isAt(wanted, wanted.length);
-        return found ? cursor.number() : -1;
+        return cursor.seekExactly(wanted) ? cursor.number() : -1;
     }
 
     /**
@@ -184,10 +197,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
          * @param key not below that of the call before
          */
         public int find(SeriesKey key) {
-            byte[] wanted = key.bytes();
-            boolean found =
-                    cursor.seek(wanted, wanted.length) && cursor.isAt(wanted, wanted.length);
-            return found ? cursor.number() : -1;
+            return cursor.seekExactly(key.bytes()) ? cursor.number() : -1;
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +44,7 @@ final class SortedTable {
     private final FileSource source;
     private final long offset;
     private final Supplier<byte[]> index;
+    private final IntFunction<byte[]> largeChunks;
     private final AtomicReferenceArray<Chunk> kept = new AtomicReferenceArray<>(KEPT + LARGE_KEPT);
 
     /** Two threads may both read them. */
@@ -51,11 +53,14 @@ final class SortedTable {
     /**
      * @param offset where its first chunk begins
      * @param index as {@link TableWriter#end} gave it
+     * @param cache for more large chunks than it has slots for
      */
-    SortedTable(FileSource source, long offset, Supplier<byte[]> index) {
+    SortedTable(
+            FileSource source, long offset, Supplier<byte[]> index, Optional<PostingsCache> cache) {
         this.source = source;
         this.offset = offset;
         this.index = index;
+        this.largeChunks = cache.isPresent() ? cache.get().inFrontOf(this::read) : this::read;
     }
 
     private Chunks chunks() {
@@ -128,7 +133,7 @@ final class SortedTable {
         int slot = small ? number % KEPT : KEPT + number % LARGE_KEPT;
         Chunk known = kept.get(slot);
         if (known == null || known.number != number) {
-            known = new Chunk(number, read(number));
+            known = new Chunk(number, small ? read(number) : largeChunks.apply(number));
             kept.set(slot, known);
         }
         return known.bytes;

@@ -139,6 +139,11 @@ final class TableCursor {
         return false;
     }
 
+    /** As {@link #seek}: whether it stands at that very key. */
+    boolean seekExactly(byte[] target) {
+        return seek(target, target.length) && isAt(target, target.length);
+    }
+
     boolean isStanding() {
         return standing;
     }

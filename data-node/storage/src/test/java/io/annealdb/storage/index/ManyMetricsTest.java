@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
@@ -136,7 +137,7 @@ class ManyMetricsTest {
         Page<TagValue> page;
         do {
             TagValue after = values.isEmpty() ? null : values.get(values.size() - 1);
-            page = index.tagValues(some, tags, new Page.Wanted<>(after, 50_000));
+            page = index.tagValues(some, Optional.empty(), tags, new Page.Wanted<>(after, 50_000));
             values.addAll(page.names());
         } while (page.more());
         return values;

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
@@ -349,7 +350,10 @@ class SeriesIndexTest {
                 TagValue last = listed.isEmpty() ? null : listed.get(listed.size() - 1);
                 page =
                         index.tagValues(
-                                some, Set.of("host", "dc", "no"), new Page.Wanted<>(last, 3_000));
+                                some,
+                                Optional.empty(),
+                                Set.of("host", "dc", "no"),
+                                new Page.Wanted<>(last, 3_000));
                 listed.addAll(page.names());
             } while (page.more());
             assertThat(listed).containsExactlyElementsOf(values);
@@ -367,13 +371,15 @@ class SeriesIndexTest {
         number(index, 0, 4_000);
         int untagged = index.idOf(SeriesKey.ofCanonical("m0"));
         RoaringBitmap some = RoaringBitmap.bitmapOf(7, 14, 3_001, untagged);
-        assertThat(index.tagValues(some, Set.of("host"), Page.Wanted.all()).names())
+        assertThat(
+                        index.tagValues(some, Optional.empty(), Set.of("host"), Page.Wanted.all())
+                                .names())
                 .containsExactly(
                         new TagValue("m0", "host", "h14"),
                         new TagValue("m0", "host", "h7"),
                         new TagValue("m5", "host", "h3001"));
         Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
-        assertThat(index.tagValues(some, Set.of("host"), second))
+        assertThat(index.tagValues(some, Optional.empty(), Set.of("host"), second))
                 .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
     }
 
@@ -501,7 +507,7 @@ class SeriesIndexTest {
         assertThat(index.tagKeys(some, MeasurementRange.ALL)).isEqualTo(tags);
         Set<String> all = new TreeSet<>();
         tags.values().forEach(all::addAll);
-        assertThat(index.tagValues(some, all, Page.Wanted.all()).names())
+        assertThat(index.tagValues(some, Optional.empty(), all, Page.Wanted.all()).names())
                 .hasSize(200 + 50)
                 .isSorted()
                 .contains(new TagValue("m1", "a b1", "x"))

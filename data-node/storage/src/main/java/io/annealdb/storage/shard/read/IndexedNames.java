@@ -95,6 +95,6 @@ public abstract class IndexedNames implements NameSource {
     @Override
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
-        return index.tagValues(visible(predicate), keys, wanted);
+        return index.tagValues(visible(predicate), predicate.onlyMeasurement(), keys, wanted);
     }
 }

@@ -17,10 +17,10 @@ public final class SeriesFinder {
     private int lastFound;
     private long lastNumber;
 
-    /** Two numbers between which the file has none. */
-    private long gapFrom = Long.MIN_VALUE;
+    private int lastPlace = NONE;
 
-    private long gapTo;
+    /** Whether the last series that was found stood right after the one before it. */
+    private boolean inARow;
 
     private boolean follows;
     private RoaringBitmap asked; // null if all series of the file are
@@ -30,7 +30,6 @@ public final class SeriesFinder {
     SeriesFinder(BlockIndex index) {
         this.index = index;
         this.lastNumber = index.firstId();
-        this.gapTo = index.firstId();
     }
 
     /**
@@ -84,20 +83,22 @@ public final class SeriesFinder {
     }
 
     private int searched(int id) {
-        if (gapFrom < id && id < gapTo) {
+        // All series of a measurement, however small a part of the file, stand in a row.
+        if (inARow && lastPlace + 1 < index.seriesCount() && index.idAt(lastPlace + 1) == id) {
+            return ++lastPlace;
+        }
+        if (!index.numbers.contains(id)) {
             return NONE;
         }
         long distance = id - lastNumber;
         boolean near = Math.abs(distance) < NEAR;
         int found = index.sorted(id, near ? lastFound + (int) distance : index.evenly(id));
-        if (found < 0) {
-            int next = ~found;
-            gapFrom = next == 0 ? Long.MIN_VALUE : index.idOfSorted(next - 1);
-            gapTo = next == index.seriesCount() ? Long.MAX_VALUE : index.idOfSorted(next);
-            return NONE;
-        }
+
         lastFound = found;
         lastNumber = id;
-        return index.placeOfSorted(found);
+        int place = index.placeOfSorted(found);
+        inARow = place == lastPlace + 1;
+        lastPlace = place;
+        return place;
     }
 }

@@ -38,8 +38,11 @@ public interface ShardContent extends NameSource {
     /** What a scan of so much time would read; reads nothing. */
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);
 
-    /** Whether no more series match than that; no, too, where deletes may hide the others. */
-    default boolean hasAtMost(SeriesPredicate series, int max) {
+    /**
+     * Whether a scan of so much time has no more series than that; no, too, where that is not
+     * known.
+     */
+    default boolean hasAtMost(SeriesPredicate series, long minTime, long maxTime, int max) {
         return count(series, true).exact() <= max;
     }
 

@@ -257,7 +257,7 @@ final class FakeShard implements ShardSource, ShardContent {
 
     /** In one pass: counting by its short pages takes minutes for thousands of series. */
     @Override
-    public boolean hasAtMost(SeriesPredicate where, int max) {
+    public boolean hasAtMost(SeriesPredicate where, long minTime, long maxTime, int max) {
         return series(where).size() <= max;
     }
 

@@ -35,7 +35,8 @@ final class ShortReads {
     /** Empty if they are many. */
     static Optional<List<SeriesColumns>> rows(
             ShardContent copy, ShardContent.Scan scan, Allowance allowance) {
-        if (!allowance.isLeftFor(copy) || !copy.hasAtMost(scan.series(), SERIES_MAX)) {
+        if (!allowance.isLeftFor(copy)
+                || !copy.hasAtMost(scan.series(), scan.minTime(), scan.maxTime(), SERIES_MAX)) {
             return Optional.empty();
         }
         if (scan.rowsMax() > LIMIT_MAX) {
@@ -74,10 +75,13 @@ final class ShortReads {
     /** Empty if there is much to read. */
     static Optional<GroupTotals> totals(
             ShardContent copy, Question.Totals question, Allowance allowance, Holding holding) {
-        if (!allowance.isLeftFor(copy) || !copy.hasAtMost(question.series(), SERIES_MAX)) {
+        Aggregation what = question.what();
+        if (!allowance.isLeftFor(copy)
+                || !copy.hasAtMost(
+                        question.series(), what.firstTime(), what.lastTime(), SERIES_MAX)) {
             return Optional.empty();
         }
-        Aggregation what = question.what();
+
         ScanCost cost = copy.cost(question.series(), what.firstTime(), what.lastTime());
         if (!isWithin(cost, TOTALS_BLOCKS_MAX, TOTALS_CACHED_ROWS_MAX)
                 && !decodesLittle(what, cost, allowance)) {

@@ -25,6 +25,8 @@ final class KeyTable {
     /** Shared with readers, which must not keep the table itself. */
     private final AtomicLong writtenBytes = new AtomicLong();
 
+    private final KeyOrder order = new KeyOrder();
+
     private int page;
     private int used; // of that page
     private long pageBytes = FIRST_BYTES;
@@ -90,9 +92,10 @@ final class KeyTable {
         return keyBytes;
     }
 
+    /** With its order, whether anybody has asked for that or not. */
     long heapBytes() {
         return pageBytes
-                + (long) Integer.BYTES * (offset.length + length.length)
+                + (long) Integer.BYTES * (offset.length + length.length + count)
                 + (long) Long.BYTES * slots.length;
     }
 
@@ -102,7 +105,7 @@ final class KeyTable {
      * @param first the number of the first; the others follow it
      */
     KeysInMemory keys(int first) {
-        return new KeysInMemory(first, pages, offset, length, count, writtenBytes);
+        return new KeysInMemory(first, pages, offset, length, count, order, writtenBytes);
     }
 
     /** Its keys are in a file: only readers that began before keep them in the heap. */

@@ -17,6 +17,7 @@ public final class KeysInMemory {
     private final int[] offset;
     private final int[] length;
     private final int size;
+    private final KeyOrder order;
     private final AtomicLong writtenBytes;
 
     /**
@@ -30,12 +31,14 @@ public final class KeysInMemory {
             int[] offset,
             int[] length,
             int size,
+            KeyOrder order,
             AtomicLong writtenBytes) {
         this.first = first;
         this.pages = pages;
         this.offset = offset;
         this.length = length;
         this.size = size;
+        this.order = order;
         this.writtenBytes = writtenBytes;
     }
 
@@ -53,9 +56,22 @@ public final class KeysInMemory {
         return number >= first && number < first + size;
     }
 
-    /** Those of its series that are among some. */
-    RoaringBitmap among(RoaringBitmap some) {
-        return RoaringBitmap.and(some, RoaringBitmap.bitmapOfRange(first, (long) first + size));
+    int first() {
+        return first;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** The numbers of those among some series, in the order of their keys. */
+    public int[] inOrder(RoaringBitmap some) {
+        return order.of(
+                this,
+                hasAll(some)
+                        ? some
+                        : RoaringBitmap.and(
+                                some, RoaringBitmap.bitmapOfRange(first, (long) first + size)));
     }
 
     /** Visits those among some series. */

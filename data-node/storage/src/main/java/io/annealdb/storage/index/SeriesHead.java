@@ -1,6 +1,5 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.Names;
@@ -109,16 +108,10 @@ final class SeriesHead implements SeriesSet {
     /** Writes all that is here; nothing may be added meanwhile. */
     void writeTo(SeriesFileWriter out) throws IOException {
         KeysInMemory known = keys();
-        Numbered[] sorted = new Numbered[size()];
-        for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = new Numbered(known.key(first + i).bytes(), first + i);
-        }
-        KeySort.sort(sorted, Numbered::key);
-        for (Numbered each : sorted) {
-            out.series(each.key, each.key.length, each.number);
+        for (int number : known.inOrder(numbers())) {
+            byte[] key = known.key(number).bytes();
+            out.series(key, key.length, number);
         }
         postings.writeTo(out);
     }
-
-    private record Numbered(byte[] key, int number) {}
 }

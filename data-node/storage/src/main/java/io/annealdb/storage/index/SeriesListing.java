@@ -13,7 +13,6 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -48,15 +47,13 @@ public final class SeriesListing implements Closeable {
         return sketch;
     }
 
-    /**
-     * Some series, in the order of their keys; without those that came later.
-     *
-     * @param sorter puts numbers of series into that order; is given those that are in no file
-     */
-    public OrderedSeries inOrder(RoaringBitmap some, UnaryOperator<int[]> sorter) {
-        RoaringBitmap inMemory = new RoaringBitmap();
-        newest.forEach(keys -> inMemory.or(keys.among(some)));
-        return new OrderedSeries(subsets(some), sorter.apply(inMemory.toArray()), this::key);
+    /** Some series, in the order of their keys; without those that came later. */
+    public OrderedSeries inOrder(RoaringBitmap some) {
+        int[] inMemory = {};
+        for (KeysInMemory keys : newest) {
+            inMemory = KeyOrder.merged(inMemory, keys.inOrder(some), this::key);
+        }
+        return new OrderedSeries(subsets(some), inMemory, this::key);
     }
 
     private List<FileSubset> subsets(RoaringBitmap some) {

@@ -150,7 +150,7 @@ class ShardAmongManyTest {
             RoaringBitmap some = someSeries();
             int[] expected = sorted(some.toArray());
             try (SeriesListing listing = index.listing()) {
-                OrderedSeries series = listing.inOrder(some, this::sorted);
+                OrderedSeries series = listing.inOrder(some);
                 assertThat(series.numbers()).isEqualTo(expected);
                 List<SeriesKey> walked = new ArrayList<>();
                 for (KeyRange part : series.parts(1 + random.nextInt(8))) {
@@ -177,7 +177,7 @@ class ShardAmongManyTest {
     void partsHaveAboutAsManyOfTheSeriesThatAreWanted() {
         RoaringBitmap some = index.select(new SeriesPredicate.MeasurementIs("m0"), week(3));
         try (SeriesListing listing = index.listing()) {
-            OrderedSeries series = listing.inOrder(some, this::sorted);
+            OrderedSeries series = listing.inOrder(some);
             assertThat(series.parts(4))
                     .hasSize(4)
                     .allSatisfy(

@@ -23,6 +23,7 @@ class RestingSeriesTest {
     /** With so many, and their long keys, a file's index is loaded on demand. */
     private static final int SERIES = 1_000;
 
+    private static final long START = TestEngine.GRID.range().start();
     private static final String PADDING = "x".repeat(400);
 
     private final Fixture fixture = new Fixture(1, new TestOptions().build());
@@ -39,12 +40,16 @@ class RestingSeriesTest {
     }
 
     private Rows pods(String prefix) {
+        return pods(prefix, START);
+    }
+
+    private Rows pods(String prefix, long time) {
         Rows.Builder rows = Rows.builder();
         int shape = rows.shape(new Shape(List.of(new Shape.Column("v", FieldType.INTEGER))));
         int stamp = rows.stamp(fixture.rows.nextStamp());
         for (int pod = 0; pod < SERIES; pod++) {
             SeriesKey key = SeriesKey.of("m", Map.of("pod", prefix + pod, "z", PADDING));
-            rows.row(rows.series(key), TestEngine.GRID.range().start(), shape, stamp);
+            rows.row(rows.series(key), time, shape, stamp);
             rows.value(1);
         }
         return rows.build();
@@ -73,6 +78,51 @@ class RestingSeriesTest {
         }
         assertThat(seriesScanned("old7")).isEqualTo(1);
         assertThat(isLoaded()).isTrue();
+    }
+
+    @Test
+    void aScanOfALaterTimeNeitherListsTheSeriesOfAFileNorLoadsIt() throws IOException {
+        shard.store(pods("filed", START + 1));
+        shard.flush();
+        assertThat(shard.rest()).isTrue();
+        shard.store(pods("cached", START + 2));
+
+        try (ShardView view = shard.view()) {
+            assertScans(view, START + 1, START + 1, SERIES);
+            assertScans(view, START + 2, START + 2, SERIES);
+            assertScans(view, START + 1, START + 2, 2 * SERIES);
+            assertScans(view, START + 3, START + 9, 0);
+            assertThat(isLoaded()).isFalse();
+            assertScans(view, START, START + 2, 3 * SERIES);
+        }
+    }
+
+    @Test
+    void oneViewFindsTheSeriesThatALaterScanMakesKnownToTheIndex() throws IOException {
+        shard.store(pods("new", START + 1));
+        fixture.engine.close();
+        fixture.scheduler.forget();
+        for (String file : fixture.disk.files()) {
+            if (file.startsWith("series/") && !file.endsWith("deletes")) {
+                fixture.disk.remove(file);
+            }
+        }
+        fixture.open();
+
+        try (ShardView view = fixture.shard.view()) {
+            assertScans(view, START + 1, START + 1, SERIES);
+            assertScans(view, START, START, SERIES);
+            assertScans(view, START, START + 1, 2 * SERIES);
+        }
+    }
+
+    private static void assertScans(ShardView view, long from, long to, int series) {
+        SeriesPredicate all = new SeriesPredicate.MeasurementIs("m");
+        assertThat(view.hasAtMost(all, from, to, series)).isTrue();
+        assertThat(view.cost(all, from, to).series()).isEqualTo(series);
+        assertThat(view.namesBetween(from, to).count(all, true).exact()).isEqualTo(series);
+        assertThat(Iterators.size(view.scan(new ShardView.Scan(all, List.of("v"), from, to, true))))
+                .isEqualTo(series);
     }
 
     /** It bounds its corrections by the number of series, and must not load under its lock. */

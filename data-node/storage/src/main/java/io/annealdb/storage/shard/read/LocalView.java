@@ -20,11 +20,8 @@ import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
-import io.annealdb.storage.index.KeysInMemory;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
-import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
@@ -39,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -61,24 +59,20 @@ public final class LocalView extends IndexedNames implements ShardView {
      */
     private static final int FILTERED_PARTS = 4;
 
-    /** So few series are looked for one by one, rather than all that the shard holds listed. */
-    static final int LISTED_MIN = 256;
-
     private final Snapshot snapshot;
     private final GridGeometry geometry;
     private final SeriesIndex index;
     private final SubcellReader subcellReader;
     private final Function<String, Map<String, Set<FieldType>>> types;
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
+    private final SnapshotSeries all;
+    private final List<SnapshotSeries> byTime = new CopyOnWriteArrayList<>(); // with all
     private SeriesReader probe; // null until it is needed
-    private volatile KeysInMemory newestKeys; // null until series are listed by them
-    private volatile SeriesListing listing; // null until it is needed
-    private RoaringBitmap ids;
+
     private CellSeries cells; // null until asked for
     private Optional<SnapshotSubcells> subcells; // null until asked for
     private SubcellSet narrowed = SubcellSet.ALL;
-    private SeriesPredicate lastPredicate; // null before the first
-    private Candidates lastCandidates;
+
     private boolean closed;
 
     public LocalView(
@@ -93,6 +87,8 @@ public final class LocalView extends IndexedNames implements ShardView {
         this.index = index;
         this.subcellReader = subcellReader;
         this.types = types;
+        this.all = new SnapshotSeries(snapshot, index);
+        byTime.add(all);
     }
 
     private SeriesReader probe() {
@@ -108,80 +104,25 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     /**
-     * Series that match: all that the shard holds, and perhaps others. The index has the series of
-     * all shards; it is given those of this one where that saves more than it costs to list them.
+     * Of what may have rows in a range of time. Series that have gone before it are not read so,
+     * nor the indexes of other files.
      */
-    private RoaringBitmap select(SeriesPredicate predicate) {
-        snapshot.loadIds();
-        boolean narrow =
-                Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
-        return narrow ? index.select(predicate, held()) : index.select(predicate);
-    }
-
-    /** Those of the last predicate stay: whoever asks for a cost reads these series next. */
-    private Candidates candidates(SeriesPredicate predicate) {
-        return predicate == lastPredicate
-                ? lastCandidates
-                : candidates(predicate, select(predicate));
-    }
-
-    private Candidates candidates(SeriesPredicate predicate, RoaringBitmap found) {
-        lastCandidates = inOrder(found);
-        lastPredicate = predicate;
-        return lastCandidates;
-    }
-
-    private Candidates unanswered(SeriesPredicate predicate, ShardProgress progress) {
-        RoaringBitmap found = select(predicate);
-        progress.removeAnswered(found);
-        return inOrder(found);
-    }
-
-    private Candidates inOrder(RoaringBitmap found) {
-        if (!isLookedFor(found)) {
-            keepHeld(found);
+    private SnapshotSeries between(long minTime, long maxTime) {
+        Snapshot part = snapshot.between(minTime, maxTime);
+        for (SnapshotSeries known : byTime) {
+            if (known.snapshot().hasCachedRows() == part.hasCachedRows()
+                    && known.snapshot().files().equals(part.files())) {
+                return known;
+            }
         }
-        KeysInMemory known = index.keysInMemory();
-        if (known.hasAll(found)) {
-            newestKeys = known;
-            int[] ids = new SeriesOrder(known::key).of(found.toArray(), snapshot.files());
-            // Searches in files ask for the keys of other series too, which may be older.
-            return new ListedCandidates(
-                    ids, id -> known.has(id) ? known.key(id) : index.key(id), found);
-        }
-        return new WalkedCandidates(index, listing(), found, snapshot.files());
-    }
-
-    /** Not older than what was selected before. */
-    private SeriesListing listing() {
-        if (listing == null) {
-            listing = index.listing();
-        }
-        return listing;
+        SnapshotSeries made = new SnapshotSeries(part, index);
+        byTime.add(made);
+        return made;
     }
 
     /** Numbers of the series that the shard holds something of; not to be changed. */
     public RoaringBitmap held() {
-        if (ids == null) {
-            ids = snapshot.ids();
-        }
-        return ids;
-    }
-
-    /** Whether series are looked for in caches by their keys, because listing these costs more. */
-    private boolean isLookedFor(RoaringBitmap series) {
-        return series.getCardinality() < LISTED_MIN && snapshot.hasCachedRows();
-    }
-
-    /** Leaves out the series that the shard holds nothing of. */
-    private void keepHeld(RoaringBitmap series) {
-        if (series.getCardinality() >= LISTED_MIN || snapshot.hasCachedRows()) {
-            series.and(held());
-            return;
-        }
-        RoaringBitmap absent = series.clone();
-        snapshot.files().forEach(file -> absent.andNot(file.file().ids()));
-        series.andNot(absent);
+        return all.held();
     }
 
     private boolean visible(Candidate series) {
@@ -209,19 +150,19 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** Series with a visible point: one by one only few are looked at. */
     @Override
     public RoaringBitmap visible(SeriesPredicate predicate) {
-        RoaringBitmap found = select(predicate);
-        if (hasDeletes() && found.getCardinality() >= LISTED_MIN) {
+        RoaringBitmap found = all.select(predicate);
+        if (hasDeletes() && found.getCardinality() >= SnapshotSeries.LISTED_MIN) {
             new VisibleSeries(snapshot, index).keepIn(found);
             return found;
         }
         RoaringBitmap doubtful = new RoaringBitmap();
-        if (isLookedFor(found)) {
+        if (all.isLookedFor(found)) {
             doubtful.or(found);
             if (!hasDeletes()) {
                 snapshot.files().forEach(file -> doubtful.andNot(file.file().ids()));
             }
         } else {
-            keepHeld(found);
+            all.keepHeld(found);
             if (hasDeletes()) {
                 doubtful.or(found);
             }
@@ -238,11 +179,12 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public NameSource namesBetween(long minTime, long maxTime) {
-        SeriesInTime inTime = new SeriesInTime(snapshot, index, minTime, maxTime);
+        SnapshotSeries within = between(minTime, maxTime);
+        SeriesInTime inTime = new SeriesInTime(within.snapshot(), index, minTime, maxTime);
         return new IndexedNames(index) {
             @Override
             public RoaringBitmap visible(SeriesPredicate predicate) {
-                return inTime.among(select(predicate));
+                return inTime.among(within.select(predicate));
             }
 
             @Override
@@ -270,28 +212,18 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public boolean hasAtMost(SeriesPredicate predicate, int max) {
-        if (predicate == lastPredicate) {
-            return lastCandidates.size() <= max;
-        }
-        RoaringBitmap found = select(predicate);
-        if (found.getCardinality() > max) {
-            keepHeld(found);
-        }
-        if (found.getCardinality() > max) {
-            return false;
-        }
-        candidates(predicate, found);
-        return true;
+    public boolean hasAtMost(SeriesPredicate predicate, long minTime, long maxTime, int max) {
+        return between(minTime, maxTime).hasAtMost(predicate, max);
     }
 
     @Override
     public ScanCost cost(SeriesPredicate predicate, long minTime, long maxTime) {
         ScanCost cost = ScanCost.NONE;
         Set<BlockFile> files = new HashSet<>();
-        for (Candidate series : candidates(predicate)) {
+        SnapshotSeries within = between(minTime, maxTime);
+        for (Candidate series : within.candidates(predicate)) {
             ScanCost own = inCaches(series, minTime, maxTime);
-            for (ShardFile file : snapshot.files()) {
+            for (ShardFile file : within.snapshot().files()) {
                 ScanCost there = inFile(file.file(), series.id(), minTime, maxTime);
                 if (there.blocks() > 0) {
                     files.add(file.file());
@@ -361,7 +293,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     private boolean anyVisible(String measurement, String field, FieldType type) {
         Shape.Column[] lane = {new Shape.Column(field, type)};
-        for (Candidate series : candidates(new SeriesPredicate.MeasurementIs(measurement))) {
+        for (Candidate series : all.candidates(new SeriesPredicate.MeasurementIs(measurement))) {
             probe().start(lane, series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
             if (probe.next()) {
                 return true;
@@ -385,34 +317,34 @@ public final class LocalView extends IndexedNames implements ShardView {
                 scan.progress().isPresent()
                         ? new ShardProgress(scan, snapshot, index, this::fields)
                         : null;
+        SnapshotSeries within = between(scan.minTime(), scan.maxTime());
         Candidates series =
                 progress != null && progress.hasAnswers()
-                        ? unanswered(scan.series(), progress)
-                        : candidates(scan.series());
-        return parts(scan, series, progress, partsMax);
+                        ? within.unanswered(scan.series(), progress)
+                        : within.candidates(scan.series());
+        return parts(scan, within.snapshot(), series, progress, partsMax);
     }
 
     @Override
     public List<Part> partsAfter(Scan scan, SeriesKey series, long time, int partsMax) {
         List<Part> parts = new ArrayList<>(parts(scan.restOf(series, time), 1));
-        parts.addAll(
-                parts(scan.unranked(), candidates(scan.series()).after(series), null, partsMax));
+        SnapshotSeries within = between(scan.minTime(), scan.maxTime());
+        Candidates later = within.candidates(scan.series()).after(series);
+        parts.addAll(parts(scan.unranked(), within.snapshot(), later, null, partsMax));
         return parts;
     }
 
     @Override
     public long outdatedBytes() {
-        KeysInMemory keys = newestKeys;
-        SeriesListing listed = listing;
         return Each.sum(snapshot.caches(), part -> part.cache().flushedBytes())
-                + (keys == null ? 0 : keys.writtenBytes())
-                + (listed == null ? 0 : listed.writtenBytes());
+                + byTime.stream().mapToLong(SnapshotSeries::outdatedBytes).max().orElse(0);
     }
 
     /**
      * @param progress null unless the scan has one
      */
-    private List<Part> parts(Scan scan, Candidates series, ShardProgress progress, int partsMax) {
+    private List<Part> parts(
+            Scan scan, Snapshot within, Candidates series, ShardProgress progress, int partsMax) {
         if (series.size() == 0) {
             return List.of();
         }
@@ -424,7 +356,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         int count = Math.max(1, Math.min(partsMax, partCount(scan, series)));
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
-            parts.add(new SnapshotPart(snapshot, some, lanes, scan, progress));
+            parts.add(new SnapshotPart(within, some, lanes, scan, progress));
         }
         if (progress != null) {
             progress.start(lanesOf.keySet(), parts.size());
@@ -535,9 +467,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     public void close() {
         if (!closed) {
             closed = true;
-            if (listing != null) {
-                listing.close();
-            }
+            byTime.forEach(SnapshotSeries::close);
             snapshot.close();
         }
     }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Lists;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.block.SeriesFinder;
@@ -9,7 +10,9 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -17,6 +20,7 @@ import org.roaringbitmap.RoaringBitmap;
  * Finds the series of a snapshot that have a visible point in a range of time. Mostly the times of
  * a file or a block tell that; values are read only where a delete may hide them. For one thread.
  *
+ * @param snapshot best {@link Snapshot#between} these times
  * @param minTime ns, included
  * @param maxTime ns, included
  */
@@ -32,30 +36,38 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         }
         RoaringBitmap doubtful = index.select(snapshot.kept().series(minTime, maxTime), series);
         series.andNot(doubtful);
-        for (ShardFile file : snapshot.files()) {
-            found.or(inFile(file.file(), series));
-            series.andNot(found);
+        // The cheapest first: few series are left for the blocks of a file that the range cuts.
+        List<BlockFile> cut = new ArrayList<>();
+        for (ShardFile each : snapshot.files()) {
+            BlockFile file = each.file();
+            if (covers(file.summary().minTime(), file.summary().maxTime())) {
+                found.or(RoaringBitmap.and(series, file.ids()));
+            } else {
+                cut.add(file);
+            }
         }
+        series.andNot(found);
         for (Snapshot.Part cache : snapshot.caches()) {
             found.or(inCache(cache, series));
+            series.andNot(found);
+        }
+        for (BlockFile file : Lists.reverse(cut)) {
+            found.or(inBlocks(file, RoaringBitmap.and(series, file.ids())));
             series.andNot(found);
         }
         found.or(afterDeletes(doubtful));
         return found;
     }
 
-    private RoaringBitmap inFile(BlockFile file, RoaringBitmap series) {
-        long first = file.summary().minTime();
-        long last = file.summary().maxTime();
-        if (first > maxTime || last < minTime) {
-            return new RoaringBitmap();
-        }
-        RoaringBitmap held = RoaringBitmap.and(series, file.ids());
-        return first >= minTime && last <= maxTime ? held : inBlocks(file, held);
+    private boolean covers(long first, long last) {
+        return minTime <= first && last <= maxTime;
     }
 
     /** In the order of the file, so that blocks are read together. */
     private RoaringBitmap inBlocks(BlockFile file, RoaringBitmap series) {
+        if (series.isEmpty()) {
+            return series;
+        }
         BitSet places = new BitSet();
         SeriesFinder finder = file.finder();
         for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
@@ -78,7 +90,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
     private RoaringBitmap inCache(Snapshot.Part cache, RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
         RoaringBitmap asked =
-                series.getCardinality() < LocalView.LISTED_MIN
+                series.getCardinality() < SnapshotSeries.LISTED_MIN
                         ? series
                         : RoaringBitmap.and(series, cache.cache().ids());
         for (IntIterator ids = asked.getIntIterator(); ids.hasNext(); ) {

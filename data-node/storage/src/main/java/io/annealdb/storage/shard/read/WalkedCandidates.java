@@ -7,7 +7,6 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
-import io.annealdb.storage.shard.state.ShardFile;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -30,18 +29,13 @@ final class WalkedCandidates implements Candidates {
 
     /**
      * @param numbers not to be changed from here on
-     * @param files of the shard
      */
-    WalkedCandidates(
-            SeriesIndex index,
-            SeriesListing listing,
-            RoaringBitmap numbers,
-            List<ShardFile> files) {
+    WalkedCandidates(SeriesIndex index, SeriesListing listing, RoaringBitmap numbers) {
         this(
                 index,
                 listing,
                 numbers,
-                SeriesOrder.of(listing, numbers, files),
+                listing.inOrder(numbers),
                 KeyRange.ALL,
                 numbers.getCardinality());
     }
@@ -84,7 +78,7 @@ final class WalkedCandidates implements Candidates {
 
     @Override
     public Set<String> measurements() {
-        if (size >= LocalView.LISTED_MIN) {
+        if (size >= SnapshotSeries.LISTED_MIN) {
             return index.measurements(numbers, MeasurementRange.ALL);
         }
         Set<String> names = new HashSet<>();

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.state;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
@@ -52,6 +53,29 @@ public record Snapshot(
     /** The same without its files; not to be closed. */
     public Snapshot withoutFiles() {
         return new Snapshot(List.of(), active, activeMark, flushing, flushingMark, kept);
+    }
+
+    /**
+     * The same without the files, and the caches, that have no row in a range of time, both ends
+     * included; itself if there are none such. Not to be closed.
+     */
+    public Snapshot between(long from, long to) {
+        List<ShardFile> within =
+                Each.filter(
+                        files,
+                        each ->
+                                each.file().summary().minTime() <= to
+                                        && from <= each.file().summary().maxTime());
+        if (hasCachedRows() && !overlaps(active, from, to) && !overlaps(flushing, from, to)) {
+            return ofFiles(within, kept);
+        }
+        return within.size() == files.size()
+                ? this
+                : new Snapshot(within, active, activeMark, flushing, flushingMark, kept);
+    }
+
+    private static boolean overlaps(RowCache cache, long from, long to) {
+        return cache != null && cache.minTime() <= to && from <= cache.maxTime();
     }
 
     public List<Delete> deletes() {

@@ -6,7 +6,6 @@ import io.annealdb.storage.block.BlockFileWriter;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.Candidate;
-import io.annealdb.storage.shard.read.SeriesOrder;
 import io.annealdb.storage.shard.read.SeriesReader;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
@@ -63,7 +62,7 @@ final class FileMerge {
         writer.expect(ids.getCardinality());
         try (SeriesListing all = services.index().listing()) {
             IntFunction<SeriesKey> keys = all.keysInOrder(ids);
-            for (int id : SeriesOrder.of(all, ids, files).numbers()) {
+            for (int id : all.inOrder(ids).numbers()) {
                 write(new Candidate(keys.apply(id), id), reader, writer);
                 services.owner().checkHeap(heapBytes);
             }

@@ -1,0 +1,142 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.index.KeysInMemory;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.index.SeriesListing;
+import io.annealdb.storage.series.Selection;
+import io.annealdb.storage.shard.state.Snapshot;
+import org.roaringbitmap.RoaringBitmap;
+
+/** Which series of a snapshot match a predicate, and their order. For one thread. */
+final class SnapshotSeries {
+    /** So few series are looked for one by one, rather than all that the snapshot holds listed. */
+    static final int LISTED_MIN = 256;
+
+    private final Snapshot snapshot;
+    private final SeriesIndex index;
+    private volatile KeysInMemory newestKeys; // null until series are listed by them
+    private volatile SeriesListing listing; // null until it is needed
+    private RoaringBitmap ids;
+    private SeriesPredicate lastPredicate; // null before the first
+    private Candidates lastCandidates;
+
+    SnapshotSeries(Snapshot snapshot, SeriesIndex index) {
+        this.snapshot = snapshot;
+        this.index = index;
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /**
+     * Series that match: all that the snapshot holds, and perhaps others. The index has the series
+     * of all shards; it is given those of this one where that saves more than it costs to list
+     * them.
+     */
+    RoaringBitmap select(SeriesPredicate predicate) {
+        snapshot.loadIds();
+        boolean narrow =
+                Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
+        return narrow ? index.select(predicate, held()) : index.select(predicate);
+    }
+
+    /** Those of the last predicate stay: whoever asks for a cost reads these series next. */
+    Candidates candidates(SeriesPredicate predicate) {
+        return predicate == lastPredicate
+                ? lastCandidates
+                : candidates(predicate, select(predicate));
+    }
+
+    private Candidates candidates(SeriesPredicate predicate, RoaringBitmap found) {
+        lastCandidates = inOrder(found);
+        lastPredicate = predicate;
+        return lastCandidates;
+    }
+
+    Candidates unanswered(SeriesPredicate predicate, ShardProgress progress) {
+        RoaringBitmap found = select(predicate);
+        progress.removeAnswered(found);
+        return inOrder(found);
+    }
+
+    private Candidates inOrder(RoaringBitmap found) {
+        if (!isLookedFor(found)) {
+            keepHeld(found);
+        }
+        KeysInMemory known = index.keysInMemory();
+        if (known.hasAll(found)) {
+            newestKeys = known;
+            int[] ids = known.inOrder(found);
+            // Searches in files ask for the keys of other series too, which may be older.
+            return new ListedCandidates(
+                    ids, id -> known.has(id) ? known.key(id) : index.key(id), found);
+        }
+        return new WalkedCandidates(index, listing(), found);
+    }
+
+    /** Not older than what was selected before. */
+    private SeriesListing listing() {
+        if (listing == null) {
+            listing = index.listing();
+        }
+        return listing;
+    }
+
+    /** Numbers of the series that the snapshot holds something of; not to be changed. */
+    RoaringBitmap held() {
+        if (ids == null) {
+            ids = snapshot.ids();
+        }
+        return ids;
+    }
+
+    /** Whether series are looked for in caches by their keys, because listing these costs more. */
+    boolean isLookedFor(RoaringBitmap series) {
+        return series.getCardinality() < LISTED_MIN && snapshot.hasCachedRows();
+    }
+
+    /** Leaves out the series that the snapshot holds nothing of. */
+    void keepHeld(RoaringBitmap series) {
+        if (series.getCardinality() >= LISTED_MIN || snapshot.hasCachedRows()) {
+            series.and(held());
+            return;
+        }
+        RoaringBitmap absent = series.clone();
+        snapshot.files().forEach(file -> absent.andNot(file.file().ids()));
+        series.andNot(absent);
+    }
+
+    boolean hasAtMost(SeriesPredicate predicate, int max) {
+        if (predicate == lastPredicate) {
+            return lastCandidates.size() <= max;
+        }
+        RoaringBitmap found = select(predicate);
+        if (found.getCardinality() > max) {
+            keepHeld(found);
+        }
+        if (found.getCardinality() > max) {
+            return false;
+        }
+        candidates(predicate, found);
+        return true;
+    }
+
+    /**
+     * Heap of the keys that it holds and that have been written to a file since; for any thread.
+     */
+    long outdatedBytes() {
+        KeysInMemory keys = newestKeys;
+        SeriesListing listed = listing;
+        return (keys == null ? 0 : keys.writtenBytes())
+                + (listed == null ? 0 : listed.writtenBytes());
+    }
+
+    /** Leaves the snapshot open. */
+    void close() {
+        if (listing != null) {
+            listing.close();
+        }
+    }
+}

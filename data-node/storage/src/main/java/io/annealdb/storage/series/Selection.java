@@ -179,7 +179,8 @@ public final class Selection {
     private RoaringBitmap matching(
             SeriesPredicate predicate, Names names, TextPattern pattern, RoaringBitmap among) {
         int tried = names.triedBy(pattern);
-        if (tried < REMEMBERED_MIN) {
+        // Each prefix is a seek of its own, as in the list that Grafana makes of a variable.
+        if (tried < REMEMBERED_MIN && Math.min(tried, pattern.prefixes().size()) < LISTED_MIN) {
             return byNames(names, pattern, among);
         }
         PatternMatches.Known known = matches.of(predicate);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -112,6 +113,21 @@ class LargePostingsTest {
                         .isEqualTo(SERIES / 10);
             }
         }
+        assertThat(disk.reads()).isEqualTo(reads);
+    }
+
+    @Test
+    void theListOfADashboardIsLookedUpOnceForAllShards() {
+        String pods =
+                IntStream.range(0, 200)
+                        .mapToObj(pod -> "p" + pod * 70)
+                        .collect(Collectors.joining("|"));
+        SeriesPredicate listed =
+                new SeriesPredicate.TagMatches("pod", TextPattern.compile("^(?:" + pods + ")\\z"));
+        index.select(listed, RoaringBitmap.bitmapOfRange(0, 7_000));
+        long reads = disk.reads();
+
+        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(7_000, 14_000))).hasSize(100);
         assertThat(disk.reads()).isEqualTo(reads);
     }
 

@@ -3,7 +3,6 @@ package io.annealdb.storage.series;
 import java.util.BitSet;
 import java.util.zip.CRC32C;
 import org.roaringbitmap.IntIterator;
-import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -18,9 +17,6 @@ final class KeyPlaces {
 
     /** Pages are read together where one of so many is needed, on average. */
     private static final int TOGETHER_SHARE = 4;
-
-    /** Over so many numbers it is faster to step than to count them. */
-    private static final int STEPS_MAX = 64;
 
     private final FileSource source;
     private final FileSource.Place section;
@@ -56,17 +52,14 @@ final class KeyPlaces {
     BitSet chunksOf(RoaringBitmap some) {
         long span = (long) some.last() - some.first() + 1;
         boolean dense = some.getLongCardinality() * TOGETHER_SHARE * PAGE_SERIES > span;
-        int first = numbers.first();
-        boolean gapless = numbers.last() - first + 1 == numbers.getCardinality();
-        PeekableIntIterator all = numbers.getIntIterator();
+        Ranks ranks = new Ranks(numbers);
         BitSet chunks = new BitSet();
         byte[] pages = {};
         int from = 0; // where these begin in the section
-        int rank = 0;
+
         for (IntIterator each = some.getIntIterator(); each.hasNext(); ) {
             int number = each.next();
-            rank = gapless ? number - first : rank + skipTo(number, all);
-            int at = rank * Integer.BYTES;
+            int at = ranks.of(number) * Integer.BYTES;
             if (at >= from + pages.length) {
                 from = at - at % PAGE_BYTES;
                 long needed = Integer.BYTES * ((long) some.last() - number) + PAGE_BYTES;
@@ -75,19 +68,6 @@ final class KeyPlaces {
             chunks.set(Checksum.get(pages, at - from));
         }
         return chunks;
-    }
-
-    /** How many numbers were skipped until this one comes next. */
-    private int skipTo(int number, PeekableIntIterator all) {
-        int skipped = 0;
-        if (number - all.peekNext() > STEPS_MAX) {
-            skipped = (int) numbers.rangeCardinality(all.peekNext(), number);
-            all.advanceIfNeeded(number);
-        }
-        for (; all.peekNext() < number; all.next()) {
-            skipped++;
-        }
-        return skipped;
     }
 
     /** Whole pages from one on, at least that one. */

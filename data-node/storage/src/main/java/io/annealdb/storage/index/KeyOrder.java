@@ -4,6 +4,7 @@ import io.annealdb.points.KeySort;
 import io.annealdb.points.SeriesKey;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.roaringbitmap.IntConsumer;
@@ -14,14 +15,27 @@ import org.roaringbitmap.RoaringBitmap;
  * key is sorted once, not once a query. For any thread.
  */
 final class KeyOrder {
-    /** Sorting a key costs about as much as passing over so many that are in order. */
-    private static final int PASSED_A_KEY = 256;
+    /** Fewer series are sorted by their keys each time. */
+    private static final int RANKED_MIN = 16;
 
-    /** For each series that a caller wants, it sorts at most so many for those who come later. */
-    private static final int SORTED_A_KEY = 16;
+    /**
+     * Before it sorts all keys that are missing, callers have sorted one in so many by themselves.
+     */
+    private static final int SORTED_SHARE = 4;
 
-    /** Numbers of the table's first series, in the order of their keys; replaced, never changed. */
-    private volatile int[] order = {};
+    /** Sorting a key costs about as much as copying so many that are in order. */
+    private static final int COPIED_A_KEY = 64;
+
+    private final AtomicLong sortedAlone = new AtomicLong();
+    private volatile Order order = new Order(new int[0], new int[0]);
+
+    /**
+     * Of the table's first series; never changed.
+     *
+     * @param numbers in the order of their keys
+     * @param ranks the index of each among these, in the order of arrival
+     */
+    private record Order(int[] numbers, int[] ranks) {}
 
     private record Numbered(byte[] key, int number) {}
 
@@ -29,32 +43,45 @@ final class KeyOrder {
      * @param some all of them among these keys
      */
     int[] of(KeysInMemory keys, RoaringBitmap some) {
-        long count = some.getLongCardinality();
-        if (count * PASSED_A_KEY < keys.size()
-                || count * SORTED_A_KEY < keys.size() - order.length
-                || count < 2) {
+        int count = some.getCardinality();
+        Order known = order;
+        int first = keys.first();
+        if (count < RANKED_MIN) {
             return sorted(some.toArray(), keys::key);
         }
-        int first = keys.first();
-        BitSet wanted = new BitSet(keys.size());
-        some.forEach((IntConsumer) number -> wanted.set(number - first));
-        int[] found = new int[(int) count];
-        int next = 0;
-        for (int number : covering(keys)) {
-            if (wanted.get(number - first)) {
-                found[next++] = number;
-            }
+        if (some.last() - first < known.ranks.length) {
+            return byRanks(known, first, some);
+        }
+        return sortedAlone.addAndGet(count) * SORTED_SHARE
+                        < keys.size() - known.ranks.length + keys.size() / COPIED_A_KEY
+                ? sorted(some.toArray(), keys::key)
+                : byRanks(covering(keys), first, some);
+    }
+
+    private static int[] byRanks(Order order, int first, RoaringBitmap some) {
+        BitSet ranks = new BitSet(order.ranks.length);
+        some.forEach((IntConsumer) number -> ranks.set(order.ranks[number - first]));
+        int[] found = new int[some.getCardinality()];
+        for (int at = 0, rank = -1; at < found.length; at++) {
+            rank = ranks.nextSetBit(rank + 1);
+            found[at] = order.numbers[rank];
         }
         return found;
     }
 
     /** It may have later series too. */
-    private synchronized int[] covering(KeysInMemory keys) {
-        if (order.length < keys.size()) {
+    private synchronized Order covering(KeysInMemory keys) {
+        int first = keys.first();
+        if (order.ranks.length < keys.size()) {
             int[] added =
-                    IntStream.range(keys.first() + order.length, keys.first() + keys.size())
-                            .toArray();
-            order = merged(order, sorted(added, keys::key), keys::key);
+                    IntStream.range(first + order.ranks.length, first + keys.size()).toArray();
+            int[] numbers = merged(order.numbers, sorted(added, keys::key), keys::key);
+            int[] ranks = new int[numbers.length];
+            for (int rank = 0; rank < numbers.length; rank++) {
+                ranks[numbers[rank] - first] = rank;
+            }
+            order = new Order(numbers, ranks);
+            sortedAlone.set(0);
         }
         return order;
     }

@@ -95,7 +95,7 @@ final class KeyTable {
     /** With its order, whether anybody has asked for that or not. */
     long heapBytes() {
         return pageBytes
-                + (long) Integer.BYTES * (offset.length + length.length + count)
+                + (long) Integer.BYTES * (offset.length + length.length + 2L * count)
                 + (long) Long.BYTES * slots.length;
     }
 

@@ -14,6 +14,12 @@ final class BulkLookup {
     /** So many keys are tried on a file's filter, to estimate how many of all it has. */
     private static final int SAMPLES = 512;
 
+    /**
+     * A file is scanned again only for one in so many of its keys. Shards mostly have the same
+     * series, and {@link StoredLookup} keeps what it has found for the next.
+     */
+    private static final int RESCANNED_SHARE = 3;
+
     private final List<SeriesFile> files;
     private final ToIntFunction<SeriesKey> others;
 
@@ -67,7 +73,8 @@ final class BulkLookup {
     }
 
     private static boolean isWorthScanning(SeriesFile file, KeyList keys) {
-        long needed = file.numbers().getLongCardinality() / StoredLookup.SEARCHED_SHARE;
+        int share = file.wasScanned() ? RESCANNED_SHARE : StoredLookup.SEARCHED_SHARE;
+        long needed = file.numbers().getLongCardinality() / share;
         if (keys.size() <= needed) {
             return false;
         }

@@ -44,6 +44,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     private final long bytes;
     private final long numbersBytes;
     private volatile KeyFilter filter;
+    private volatile boolean scanned;
     private volatile LeastHashes leastHashes;
 
     private SeriesFile(
@@ -170,12 +171,18 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
      * @param into receives the numbers, at the indexes of the list
      */
     public void findAll(KeyList wanted, int[] into) {
+        scanned = true;
         for (TableCursor cursor = keys.cursor(); cursor.next(); ) {
             int index = wanted.indexOf(cursor.key(), cursor.length());
             if (index >= 0) {
                 into[index] = cursor.number();
             }
         }
+    }
+
+    /** Whether {@link #findAll} was called before. */
+    public boolean wasScanned() {
+        return scanned;
     }
 
     /** Finds keys that come in order, one after another. For one thread. */

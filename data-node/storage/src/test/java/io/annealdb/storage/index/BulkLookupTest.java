@@ -59,6 +59,18 @@ class BulkLookupTest {
     }
 
     @Test
+    void shardsWithTheSameSeriesDoNotScanTheFileEach() throws IOException {
+        SeriesIndex index = open();
+        int[] numbers = shuffled(100);
+        index.numbersOf(keys(numbers));
+        index.numbersOf(keys(numbers));
+        long reads = disk.reads();
+
+        assertThat(index.numbersOf(keys(numbers))).isEqualTo(numbers);
+        assertThat(disk.reads()).isEqualTo(reads);
+    }
+
+    @Test
     void aSweepUnderWayKeepsTheSeriesOfTheLog() throws IOException {
         SeriesIndex index = open();
         index.beginSweep();
@@ -82,7 +94,7 @@ class BulkLookupTest {
     }
 
     private SeriesIndex open() throws IOException {
-        var options = new TestOptions().seriesMap(400, 10 * KNOWN).build();
+        var options = new TestOptions().seriesMap(1 << 20, 10 * KNOWN).build();
         return SeriesIndex.open(
                 disk, FOLDER, options, new SeriesHeap(0), metrics, new StepScheduler());
     }

@@ -40,8 +40,7 @@ public final class Anneal {
         Properties settings = System.getProperties();
         // It would set up the flight recorder for events of its buffers: a tenth of a start.
         settings.putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
-        // Each thread's pool grows in chunks of 8 KiB << order. gRPC's largest buffer has 1 MiB,
-        // and
+        // Each pool grows in chunks of 8 KiB << order. gRPC's largest buffer has 1 MiB;
         // messages of Raft and gossip are small.
         settings.putIfAbsent("io.grpc.netty.shaded.io.netty.allocator.maxOrder", "7");
         settings.putIfAbsent("org.apache.ratis.thirdparty.io.netty.allocator.maxOrder", "5");

@@ -281,10 +281,6 @@ final class BlockIndex {
         return (int) placeOfSorted.get(sorted);
     }
 
-    int idOfSorted(int sorted) {
-        return (int) sortedIds.get(sorted);
-    }
-
     int firstId() {
         return firstId;
     }

@@ -439,6 +439,7 @@ public final class LocalEngine implements Engine {
             }
         }
         seriesHeap.makeRoom();
+        seriesHeap.postings().clear();
     }
 
     @Override

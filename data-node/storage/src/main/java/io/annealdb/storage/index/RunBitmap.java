@@ -12,14 +12,21 @@ final class RunBitmap {
      */
     private static final int RANGE_MIN = 64;
 
+    /** After so many runs, containers are given their smallest form. */
+    private static final int OPTIMIZED_EVERY = 4_096;
+
     private final RoaringBitmap bitmap = new RoaringBitmap();
     private int runStart;
     private int runEnd;
+    private int runs;
 
     void add(int number) {
         if (number != runEnd) {
             endRun();
             runStart = number;
+            if (++runs % OPTIMIZED_EVERY == 0) {
+                bitmap.runOptimize();
+            }
         }
         runEnd = number + 1;
     }

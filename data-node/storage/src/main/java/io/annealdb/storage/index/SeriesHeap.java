@@ -47,7 +47,7 @@ public final class SeriesHeap {
         return bytes.get();
     }
 
-    PostingsCache postings() {
+    public PostingsCache postings() {
         return postings;
     }
 
@@ -83,7 +83,7 @@ public final class SeriesHeap {
 
     /** Has all give back what they can. */
     public void makeRoom() {
-        postings.clear();
+
         holders.forEach(Runnable::run);
     }
 }

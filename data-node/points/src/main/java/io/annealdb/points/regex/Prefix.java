@@ -64,7 +64,7 @@ public record Prefix(String text, boolean whole) {
                 && hasOwnBytes(exactly.character());
     }
 
-    private static boolean hasOwnBytes(int character) {
+    static boolean hasOwnBytes(int character) {
         return Character.isValidCodePoint(character)
                 && character != REPLACEMENT
                 && Character.getType(character) != Character.SURROGATE;

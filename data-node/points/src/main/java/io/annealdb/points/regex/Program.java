@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
  */
 final class Program {
     /** Of nodes, each as often as it is repeated: tens of MB. */
-    private static final int NODES_MAX = 500_000;
+    static final int NODES_MAX = 500_000;
 
     /** The step that ends a match. */
     static final int MATCH = 0;

@@ -1,6 +1,7 @@
 package io.annealdb.points.regex;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A regular expression, in the part of Java's syntax that Go's can be written in. It is its text:
@@ -8,21 +9,23 @@ import java.util.List;
  */
 public final class TextPattern {
     private final String text;
-    private final Program program;
+    private final Set<String> literals; // all that match; null unless it is a list
+    private final Program program; // null for a list, as the automaton
     private volatile Automaton automaton;
     private volatile List<Prefix> prefixes; // null until asked for
 
-    private TextPattern(String text, Program program) {
+    private TextPattern(String text, PatternNode read) {
         this.text = text;
-        this.program = program;
-        this.automaton = new Automaton(program);
+        this.literals = LiteralList.of(read).orElse(null);
+        this.program = literals == null ? Program.of(read) : null;
+        this.automaton = literals == null ? new Automaton(program) : null;
     }
 
     /**
      * @throws IllegalArgumentException if it is none, or too large; the message says why
      */
     public static TextPattern compile(String text) {
-        return new TextPattern(text, Program.of(new PatternParser(text).parse()));
+        return new TextPattern(text, new PatternParser(text).parse());
     }
 
     /**
@@ -32,7 +35,7 @@ public final class TextPattern {
      * @throws IllegalArgumentException if it is too large
      */
     public static TextPattern of(String text, PatternNode read) {
-        return new TextPattern(text, Program.of(read));
+        return new TextPattern(text, read);
     }
 
     public String text() {
@@ -42,13 +45,19 @@ public final class TextPattern {
     /** Every text that matches has one of these; the empty one where nothing is known. */
     public List<Prefix> prefixes() {
         if (prefixes == null) {
-            prefixes = Prefix.of(program);
+            prefixes =
+                    literals == null
+                            ? Prefix.of(program)
+                            : literals.stream().map(whole -> new Prefix(whole, true)).toList();
         }
         return prefixes;
     }
 
     /** Whether some part of a text matches. */
     public boolean find(String in) {
+        if (literals != null) {
+            return literals.contains(in);
+        }
         Automaton here = automaton;
         Automaton.State state = here.start();
         for (int at = 0; at < in.length(); ) {

@@ -7,6 +7,7 @@
  *   in a statement ─▶ query.regex.GoParser ─┴▶ {@link PatternNode} ─▶ Program ─▶ Automaton, made as far as texts need it
  * </pre>
  *
- * {@link io.annealdb.points.regex.TextPattern} is the door.
+ * {@link io.annealdb.points.regex.TextPattern} is the door. A list of texts ({@link LiteralList})
+ * is a set instead.
  */
 package io.annealdb.points.regex;

@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * In which order the parts of an AND are looked up in a set. Each narrows the series that the next
  * is asked about, so the smallest postings come first, then negations, then searches by regular
- * expression.
+ * expression, of these the one that tries the fewest names.
  */
 final class IntersectionOrder {
     /** In a smaller set, estimating the postings costs as much as reading them. */
@@ -19,8 +19,8 @@ final class IntersectionOrder {
     /** A longer list is estimated by its first names. */
     private static final int SAMPLED_MAX = 4;
 
-    private static final double NEGATION = Double.MAX_VALUE / 2;
-    private static final double SEARCH = Double.MAX_VALUE;
+    private static final double NEGATION = 1e12;
+    private static final double SEARCH = 2 * NEGATION;
 
     private final SeriesSet series;
     private final boolean estimates;
@@ -46,11 +46,20 @@ final class IntersectionOrder {
             if (part instanceof SeriesPredicate.All all) {
                 addAll(all.parts());
             } else if (Selection.searches(part)) {
-                steps.add(new Step(part, SEARCH));
+                steps.add(new Step(part, SEARCH + namesTried(part)));
             } else if (!(part instanceof SeriesPredicate.Every)) {
                 steps.add(new Step(part, estimates ? bytes(part) : 0));
             }
         }
+    }
+
+    private int namesTried(SeriesPredicate search) {
+        if (search instanceof SeriesPredicate.TagMatches some) {
+            return series.values(some.tag()).triedBy(some.pattern());
+        }
+        return search instanceof SeriesPredicate.MeasurementMatches some
+                ? series.measurements().triedBy(some.pattern())
+                : Integer.MAX_VALUE;
     }
 
     private double bytes(SeriesPredicate part) {

@@ -3,6 +3,7 @@ package io.annealdb.points;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class DeleteIndex {
 
     private final List<Integer> unnamed = new ArrayList<>();
     private final String[] tags;
+    private final KeyPartFilter filter;
 
     /** Of all deletes: a scan of other times looks at no series. */
     private final long minTime;
@@ -65,6 +67,8 @@ public final class DeleteIndex {
                         .distinct()
                         .sorted()
                         .toArray(String[]::new);
+        filter = new KeyPartFilter(byName.size());
+        byName.keySet().forEach(name -> filter.add(name.tag, name.value));
     }
 
     /** Each series that matches has one of them; empty if there are no such names. */
@@ -83,6 +87,8 @@ public final class DeleteIndex {
             for (SeriesPredicate part : all.parts()) {
                 names(part).ifPresent(options::add);
             }
+            // Of equals the last: a tag has fewer series than the measurement before it.
+            Collections.reverse(options);
             return options.stream().min(Comparator.comparingLong(this::filed));
         }
         return predicate instanceof SeriesPredicate.Any any ? namesOfEach(any) : Optional.empty();
@@ -123,6 +129,9 @@ public final class DeleteIndex {
     /** The same of a range of time, both ends included. */
     public List<Delete> of(SeriesKey series, long from, long to) {
         if (deletes.isEmpty() || to < minTime || from > maxTime) {
+            return List.of();
+        }
+        if (unnamed.isEmpty() && !filter.mayHaveAny(series)) {
             return List.of();
         }
         List<Integer> found = new ArrayList<>();

@@ -34,20 +34,23 @@ final class LiteralList {
 
     /** Null, here and below, where the texts cannot be listed. */
     private List<String> anchored(PatternNode node) {
-        if (node instanceof PatternNode.Choice choice && choice.parts().size() == 1) {
-            nodes++;
-            return anchored(choice.parts().get(0));
-        }
         List<PatternNode> parts =
                 node instanceof PatternNode.Sequence sequence ? sequence.parts() : List.of();
         int last = parts.size() - 1;
-        if (last < 1
-                || !isAnchor(parts.get(0), PlaceKind.TEXT_START)
+        int first = 0;
+        // Flags are read as an empty sequence, and the text that peers get begins with one.
+        while (first < last
+                && parts.get(first) instanceof PatternNode.Sequence flags
+                && flags.parts().isEmpty()) {
+            first++;
+        }
+        if (last <= first
+                || !isAnchor(parts.get(first), PlaceKind.TEXT_START)
                 || !isAnchor(parts.get(last), PlaceKind.TEXT_END)) {
             return null;
         }
-        nodes += 3;
-        List<String> texts = ofSequence(parts.subList(1, last), 0);
+        nodes += first + 3;
+        List<String> texts = ofSequence(parts.subList(first + 1, last), 0);
         return nodes > Program.NODES_MAX ? null : texts;
     }
 

@@ -21,6 +21,11 @@ class LiteralListTest {
                 .contains(Set.of("eu-a-1x", "eu-a-2x", "eu-b-1x", "eu-b-2x"));
     }
 
+    @Test
+    void soIsTheTextThatPeersAndLogsGet() {
+        assertThat(literals("(?d)^(?:a|b)\\z")).contains(Set.of("a", "b"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -15,19 +15,22 @@ final class BulkLookup {
     private static final int SAMPLES = 512;
 
     /**
-     * A file is scanned again only for one in so many of its keys. Shards mostly have the same
-     * series, and {@link StoredLookup} keeps what it has found for the next.
+     * A file that fits the table is scanned again only for one in so many of its keys. Shards
+     * mostly have the same series, and {@link StoredLookup} keeps what it has found for the next.
      */
     private static final int RESCANNED_SHARE = 3;
 
     private final List<SeriesFile> files;
+    private final long tableCapacity;
     private final ToIntFunction<SeriesKey> others;
 
     /**
      * @param files pinned by the caller
+     * @param tableCapacity as {@link StoredLookup#tableCapacity}
      * @param others numbers a key that no pass has found
      */
-    BulkLookup(List<SeriesFile> files, ToIntFunction<SeriesKey> others) {
+    BulkLookup(List<SeriesFile> files, long tableCapacity, ToIntFunction<SeriesKey> others) {
+        this.tableCapacity = tableCapacity;
         this.files = files;
         this.others = others;
     }
@@ -72,9 +75,13 @@ final class BulkLookup {
         return found;
     }
 
-    private static boolean isWorthScanning(SeriesFile file, KeyList keys) {
-        int share = file.wasScanned() ? RESCANNED_SHARE : StoredLookup.SEARCHED_SHARE;
-        long needed = file.numbers().getLongCardinality() / share;
+    private boolean isWorthScanning(SeriesFile file, KeyList keys) {
+        long series = file.numbers().getLongCardinality();
+        int share =
+                file.wasScanned() && series <= tableCapacity
+                        ? RESCANNED_SHARE
+                        : StoredLookup.SEARCHED_SHARE;
+        long needed = series / share;
         if (keys.size() <= needed) {
             return false;
         }

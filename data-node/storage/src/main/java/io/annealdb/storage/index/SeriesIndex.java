@@ -271,7 +271,8 @@ public final class SeriesIndex implements Closeable {
             files = catalog.pinned();
         }
         try {
-            return search.apply(new BulkLookup(files, this::idOf));
+            return search.apply(
+                    new BulkLookup(files, numbers.stored().tableCapacity(), this::idOf));
         } finally {
             files.forEach(SeriesFile::unpin);
         }

@@ -138,6 +138,11 @@ final class StoredLookup {
         refusals = 0;
     }
 
+    /** How many series its table holds at most; for any thread. */
+    long tableCapacity() {
+        return table.capacity();
+    }
+
     long heapBytes() {
         return table.heapBytes();
     }

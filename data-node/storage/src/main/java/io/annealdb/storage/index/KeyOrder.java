@@ -7,7 +7,6 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.roaringbitmap.IntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -25,6 +24,9 @@ final class KeyOrder {
 
     /** Sorting a key costs about as much as copying so many that are in order. */
     private static final int COPIED_A_KEY = 64;
+
+    /** Ranks of fewer than one in so many series are sorted; others are marked in a bit set. */
+    private static final int MARKED_SHARE = 256;
 
     private final AtomicLong sortedAlone = new AtomicLong();
     private volatile Order order = new Order(new int[0], new int[0]);
@@ -59,9 +61,18 @@ final class KeyOrder {
     }
 
     private static int[] byRanks(Order order, int first, RoaringBitmap some) {
+        int[] found = some.toArray();
+        if (found.length < order.ranks.length / MARKED_SHARE) {
+            Arrays.setAll(found, at -> order.ranks[found[at] - first]);
+            Arrays.sort(found);
+            Arrays.setAll(found, at -> order.numbers[found[at]]);
+            return found;
+        }
         BitSet ranks = new BitSet(order.ranks.length);
-        some.forEach((IntConsumer) number -> ranks.set(order.ranks[number - first]));
-        int[] found = new int[some.getCardinality()];
+        for (int number : found) {
+            ranks.set(order.ranks[number - first]);
+        }
+
         for (int at = 0, rank = -1; at < found.length; at++) {
             rank = ranks.nextSetBit(rank + 1);
             found[at] = order.numbers[rank];

@@ -83,7 +83,6 @@ public final class SeriesHeap {
 
     /** Has all give back what they can. */
     public void makeRoom() {
-
         holders.forEach(Runnable::run);
     }
 }

@@ -2,6 +2,7 @@ package io.annealdb.storage.series;
 
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.regex.TextPattern;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,13 +54,25 @@ final class IntersectionOrder {
         }
     }
 
-    private int namesTried(SeriesPredicate search) {
+    private double namesTried(SeriesPredicate search) {
         if (search instanceof SeriesPredicate.TagMatches some) {
-            return series.values(some.tag()).triedBy(some.pattern());
+            return namesTried(series.values(some.tag()), some.pattern());
         }
-        return search instanceof SeriesPredicate.MeasurementMatches some
-                ? series.measurements().triedBy(some.pattern())
-                : Integer.MAX_VALUE;
+        if (search instanceof SeriesPredicate.MeasurementMatches some) {
+            return namesTried(series.measurements(), some.pattern());
+        }
+        if (search instanceof SeriesPredicate.Any any) {
+            return sum(any.parts(), this::namesTried);
+        }
+        if (search instanceof SeriesPredicate.All all) {
+            return all.parts().stream().mapToDouble(this::namesTried).min().orElse(0);
+        }
+        return search instanceof SeriesPredicate.Not ? NEGATION : 0;
+    }
+
+    /** What matches the empty text, as {@code .*}, narrows as little as a negation. */
+    private static double namesTried(Names names, TextPattern pattern) {
+        return pattern.find("") ? NEGATION : names.triedBy(pattern);
     }
 
     private double bytes(SeriesPredicate part) {

@@ -15,7 +15,7 @@ public final class PatternMatches {
     private static final int BYTES_MAX = 8 << 20;
 
     /** What is known of a predicate counts as so much at least. */
-    private static final int BYTES_MIN = BYTES_MAX / 64;
+    private static final int BYTES_MIN = BYTES_MAX / 2_048;
 
     /** Neither is ever changed. */
     record Known(RoaringBitmap tried, RoaringBitmap matching) {

@@ -187,14 +187,15 @@ public final class Selection {
         RoaringBitmap found = inSet(among);
         RoaringBitmap open = RoaringBitmap.andNot(found, known.tried());
         if (!open.isEmpty()) {
-            long keys =
-                    open.getLongCardinality()
-                            + RoaringBitmap.andCardinality(known.tried(), series.numbers());
-            known =
-                    KEY_COST * keys < tried
-                            ? known.and(open, byKeys(predicate, open))
-                            : known.and(
-                                    series.numbers(), byNames(names, pattern, series.numbers()));
+            long before = RoaringBitmap.andCardinality(known.tried(), series.numbers());
+            if (KEY_COST * (before + open.getLongCardinality()) < tried) {
+                known = known.and(open, byKeys(predicate, open));
+            } else {
+                // Few names may have large postings: they are read whole only for a second shard.
+                RoaringBitmap asked =
+                        before == 0 && tried < REMEMBERED_MIN ? open : series.numbers();
+                known = known.and(asked, byNames(names, pattern, asked));
+            }
             matches.keep(predicate, known);
         }
         found.and(known.matching());

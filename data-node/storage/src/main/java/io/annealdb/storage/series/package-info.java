@@ -9,6 +9,6 @@
  * </pre>
  *
  * <p>{@link SeriesSet} is what the newest series in memory and a file have in common; {@link
- * Selection} finds those of either that a predicate means.
+ * Selection} finds those of either that a predicate means, in the {@link IntersectionOrder}.
  */
 package io.annealdb.storage.series;

@@ -117,14 +117,15 @@ class LargePostingsTest {
     }
 
     @Test
-    void theListOfADashboardIsLookedUpOnceForAllShards() {
+    void theListOfADashboardIsNotLookedUpForEachShard() {
         String pods =
                 IntStream.range(0, 200)
                         .mapToObj(pod -> "p" + pod * 70)
                         .collect(Collectors.joining("|"));
         SeriesPredicate listed =
                 new SeriesPredicate.TagMatches("pod", TextPattern.compile("^(?:" + pods + ")\\z"));
-        index.select(listed, RoaringBitmap.bitmapOfRange(0, 7_000));
+        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(0, 3_500))).hasSize(50);
+        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(3_500, 7_000))).hasSize(50);
         long reads = disk.reads();
 
         assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(7_000, 14_000))).hasSize(100);

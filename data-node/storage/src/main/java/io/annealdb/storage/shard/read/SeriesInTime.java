@@ -25,7 +25,6 @@ import org.roaringbitmap.RoaringBitmap;
  * @param maxTime ns, included
  */
 record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long maxTime) {
-
     /**
      * @param series their numbers; used up
      */

@@ -75,12 +75,16 @@ final class SubsetNames {
 
     /** As {@link #addTagKeys}, where all the series are of one measurement. */
     void addTagKeysOf(String measurement, Set<String> tags) {
-        if (set instanceof SeriesFile file
-                && size >= TagExamples.SERIES_MIN
-                && size * PAIRS_A_KEY >= set.tags().size()) {
+        if (size * PAIRS_A_KEY < set.tags().size()) {
+            addTagKeys(Set.of(measurement), name -> tags);
+        } else if (set instanceof SeriesFile file && size >= TagExamples.SERIES_MIN) {
             file.tagExamples().addTagKeys(measurement, some, tags);
         } else {
-            addTagKeys(Set.of(measurement), name -> tags);
+            for (String tag : set.tags()) {
+                if (!tags.contains(tag) && set.anyHasTag(some, tag)) {
+                    tags.add(tag);
+                }
+            }
         }
     }
 

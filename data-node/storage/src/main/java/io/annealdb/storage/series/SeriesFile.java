@@ -324,6 +324,13 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         return tags;
     }
 
+    @Override
+    public boolean anyHasTag(RoaringBitmap some, String tag) {
+        TableCursor cursor = names.cursor();
+        return cursor.seekExactly(Terms.tag(tag))
+                && Numbers.meet(some, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+    }
+
     public TagExamples tagExamples() {
         return tagExamples;
     }

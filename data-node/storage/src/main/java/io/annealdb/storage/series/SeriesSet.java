@@ -39,6 +39,11 @@ public interface SeriesSet {
     /** The values of a tag; without any where none of these has the tag. */
     Names values(String tag);
 
+    /** Whether one of some series is among these, and has a tag. */
+    default boolean anyHasTag(RoaringBitmap some, String tag) {
+        return RoaringBitmap.intersects(some, values(tag).ofAll());
+    }
+
     /** The tags that any of these has. */
     Set<String> tags();
 }

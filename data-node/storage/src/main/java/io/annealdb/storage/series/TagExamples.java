@@ -35,8 +35,7 @@ public final class TagExamples {
         examples.forEach(
                 (tag, example) -> {
                     if (!tags.contains(tag)
-                            && (some.contains(example)
-                                    || RoaringBitmap.intersects(some, set.values(tag).ofAll()))) {
+                            && (some.contains(example) || set.anyHasTag(some, tag))) {
                         tags.add(tag);
                     }
                 });

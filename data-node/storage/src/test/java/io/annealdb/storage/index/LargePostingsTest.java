@@ -90,6 +90,18 @@ class LargePostingsTest {
     }
 
     @Test
+    void tagKeysAreThoseOfTheSeries() {
+        RoaringBitmap withoutEnv =
+                index.select(new SeriesPredicate.TagIs("env", ""), index.select(measurement(3)));
+        for (RoaringBitmap some :
+                List.of(withoutEnv.limit(3), withoutEnv.limit(3_000), withoutEnv)) {
+            assertThat(index.tagKeysOf("m3", some)).containsExactly("node", "pod");
+            some.add(135_003);
+            assertThat(index.tagKeysOf("m3", some)).containsExactly("env", "node", "pod");
+        }
+    }
+
+    @Test
     void aFileWithoutThePodIsNotAskedForTheMeasurement() {
         SeriesPredicate pod = new SeriesPredicate.TagIs("pod", "p14999");
         index.select(pod);

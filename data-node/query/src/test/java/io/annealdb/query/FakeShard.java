@@ -12,6 +12,7 @@ import io.annealdb.points.ScanCost;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesMatcher;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
@@ -130,7 +131,7 @@ final class FakeShard implements ShardSource, ShardContent {
 
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate) {
-        return points.keySet().stream().filter(predicate::matches).toList();
+        return points.keySet().stream().filter(SeriesMatcher.of(predicate)).toList();
     }
 
     @Override

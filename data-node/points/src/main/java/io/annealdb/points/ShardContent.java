@@ -38,10 +38,7 @@ public interface ShardContent extends NameSource {
     /** What a scan of so much time would read; reads nothing. */
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);
 
-    /**
-     * Whether a scan of so much time has no more series than that; no, too, where that is not
-     * known.
-     */
+    /** Whether a scan of that time range has at most so many series; false if that is unknown. */
     default boolean hasAtMost(SeriesPredicate series, long minTime, long maxTime, int max) {
         return count(series, true).exact() <= max;
     }

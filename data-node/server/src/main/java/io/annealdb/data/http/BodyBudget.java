@@ -52,8 +52,8 @@ final class BodyBudget {
             return spare;
         }
         // Rounded up, so that it serves a next body that is a little longer.
-        return new byte
-                [bytes > SPARE_BYTES_MAX ? bytes : bytes + Math.floorMod(-bytes, SPARE_BYTES_MIN)];
+        int extra = bytes > SPARE_BYTES_MAX ? 0 : Math.floorMod(-bytes, SPARE_BYTES_MIN);
+        return new byte[bytes + extra];
     }
 
     /** Takes back an array that nobody looks at any more. */

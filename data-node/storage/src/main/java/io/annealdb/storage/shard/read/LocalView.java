@@ -104,8 +104,8 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     /**
-     * Of what may have rows in a range of time. Series that have gone before it are not read so,
-     * nor the indexes of other files.
+     * The series of the files and caches that overlap a range of time. A scan of them skips series
+     * that ended earlier, and does not load the indexes of other files.
      */
     private SnapshotSeries between(long minTime, long maxTime) {
         Snapshot part = snapshot.between(minTime, maxTime);

@@ -70,11 +70,22 @@ public final class SubcellSums {
     }
 
     private void open(int window) {
-        used++;
-        while (bits > BITS_MIN && (long) used << bits > sumsMax) {
+        makeRoom(++used);
+        windows[window] = new long[1 << bits];
+    }
+
+    private void makeRoom(int windowCount) {
+        while (bits > bitsFor(windowCount)) {
             halve();
         }
-        windows[window] = new long[1 << bits];
+    }
+
+    private int bitsFor(int windowCount) {
+        int fitting = bits;
+        while (fitting > BITS_MIN && (long) windowCount << fitting > sumsMax) {
+            fitting--;
+        }
+        return fitting;
     }
 
     private void halve() {
@@ -102,6 +113,24 @@ public final class SubcellSums {
                 set(window, folded(other.windows[window], bits));
             }
         }
+    }
+
+    /**
+     * Adds other sums, unless they are cut more coarsely than these would be with their windows.
+     *
+     * @return whether they were added
+     */
+    public boolean addUnlessCoarser(SubcellSums other) {
+        int together = 0;
+        for (int window = 0; window < WINDOWS; window++) {
+            together += isEmpty(window) && other.isEmpty(window) ? 0 : 1;
+        }
+        if (other.bits < bitsFor(together)) {
+            return false;
+        }
+        makeRoom(together);
+        add(other);
+        return true;
     }
 
     private void set(int window, long[] more) {

@@ -2,6 +2,7 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 
 /** Reads what {@link BlockEncoder} wrote, a column at a time; the checksum was seen to before. */
@@ -37,14 +38,33 @@ final class BlockDecoder {
         }
     }
 
+    int rows() {
+        return rows;
+    }
+
+    /** Appends the block with another column of stamps, and without its checksum. */
+    void copy(ByteWriter stamps, ByteWriter out) {
+        out.writeUnsigned(rows);
+        for (int part = 0; part + 1 < starts.length; part++) {
+            out.writeUnsigned(part == 1 ? stamps.size() : starts[part + 1] - starts[part]);
+        }
+        out.writeBytes(bytes, starts[0], starts[1]);
+        out.writeBytes(stamps.array(), 0, stamps.size());
+        out.writeBytes(bytes, starts[2], starts[starts.length - 1]);
+    }
+
     void times(long[] into) {
         TimeColumn.read(bytes, starts[0], starts[1], rows, into);
     }
 
     /** Numbers into the file's table of stamps. */
+    void stamps(long[] into) {
+        TimeColumn.read(bytes, starts[1], starts[2], rows, into);
+    }
+
     int[] stamps() {
         long[] numbers = new long[rows];
-        TimeColumn.read(bytes, starts[1], starts[2], rows, numbers);
+        stamps(numbers);
         int[] stamps = new int[rows];
         for (int i = 0; i < rows; i++) {
             stamps[i] = (int) numbers[i];

@@ -37,6 +37,19 @@ final class BlockEncoder {
             last = end;
         }
         out.writeBytes(body.array(), 0, body.size());
+        return seal(out, start);
+    }
+
+    /** The same of a stored block, of which only the numbers of the stamps change. */
+    int copy(BlockDecoder block, long[] stamps, ByteWriter out) {
+        int start = out.size();
+        body.clear();
+        TimeColumn.write(stamps, block.rows(), body);
+        block.copy(body, out);
+        return seal(out, start);
+    }
+
+    private static int seal(ByteWriter out, int start) {
         CRC32C crc = new CRC32C();
         crc.update(out.array(), start, out.size() - start);
         out.writeInt((int) crc.getValue());

@@ -1,19 +1,14 @@
 package io.annealdb.storage.block;
 
-import io.annealdb.points.Shape;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.merge.ColumnArrays;
-import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.GridSum;
-import io.annealdb.storage.merge.MergedRows;
-import io.annealdb.storage.merge.SeriesMerge;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,8 +29,7 @@ public final class BlockFileScrub {
     private final GridSum sum;
     private boolean sameGrid; // not once a block was passed over
     private final DigestGrid grid = new DigestGrid();
-    private final MergedRows rows = new MergedRows();
-    private final SeriesMerge merge = new SeriesMerge(rows);
+    private final BlockRows rows = new BlockRows();
     private SeriesCursor series; // null until the footer was read
     private SeriesHash seriesHash;
     private int blocksOfSeries;
@@ -43,7 +37,7 @@ public final class BlockFileScrub {
 
     public BlockFileScrub(BlockFile file, GridGeometry geometry) {
         this.file = file;
-        this.reader = new BlockReader(file, false, ColumnArrays.usedOnce());
+        this.reader = new BlockReader(file, false, ColumnArrays.usedAgain());
         this.sum = new GridSum(geometry);
         this.sameGrid = file.summary().geometry() == FileSummary.geometryCheck(geometry);
     }
@@ -126,19 +120,7 @@ public final class BlockFileScrub {
             seriesHash = sum.hash().series(series.key());
             blocksOfSeries = series.blocks();
         }
-        Shape shape = file.shape(block);
-        Shape.Column[] lanes = shape.columns().toArray(Shape.Column[]::new);
-        merge.start(
-                lanes,
-                List.of(reader.run(block, Feed.ofAll(lanes.length))),
-                List.of(),
-                true,
-                true,
-                Long.MIN_VALUE,
-                Long.MAX_VALUE);
-        while (merge.next()) {
-            sum.add(grid, seriesHash, rows);
-        }
+        rows.read(reader, block, piece -> sum.add(grid, seriesHash, piece));
         blocksOfSeries--;
         return file.blockBytes(block++);
     }

@@ -1,12 +1,11 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Shape;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.disk.Directory;
-import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.merge.MergedRows;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,18 +34,16 @@ public final class BlockFileWriter implements Closeable {
     private final BlockEncoder encoder = new BlockEncoder();
     private final FooterBuilder footer = new FooterBuilder();
     private final FragmentSorter fragments;
-    private final GridSum sum;
-    private final long geometry;
-    private final DigestGrid grid = new DigestGrid();
+    private final FileSums sums;
+    private final int rowsPerBlock;
     private final StampNumbers stamps = new StampNumbers();
     private long written;
-    private SeriesHash seriesHash;
+
     private SeriesKey series;
     private int seriesId;
     private final IntStream.Builder ids = IntStream.builder();
     private boolean anyBlock;
     private int subcellsFrom = Integer.MAX_VALUE;
-    private FileSubcells.Builder subcells; // null unless there will be very many series
 
     /**
      * What was written.
@@ -58,8 +55,8 @@ public final class BlockFileWriter implements Closeable {
     public BlockFileWriter(
             Directory directory, String path, GridGeometry geometry, int rowsPerBlock)
             throws IOException {
-        this.sum = new GridSum(geometry);
-        this.geometry = FileSummary.geometryCheck(geometry);
+        this.sums = new FileSums(geometry);
+        this.rowsPerBlock = rowsPerBlock;
         this.fragments = new FragmentSorter(rowsPerBlock, stamps);
         directory.remove(path);
         this.file = directory.append(path);
@@ -80,14 +77,23 @@ public final class BlockFileWriter implements Closeable {
     /** To be called before the first series: so many may come. */
     public void expect(int series) {
         if (series > subcellsFrom) {
-            subcells = new FileSubcells.Builder(series);
-            sum.alsoInto(subcells.sums()::add);
+            sums.keepSubcells(series);
         }
+    }
+
+    /**
+     * Begins with the stored sums of a file, after {@link #expect}. Each of its blocks must then be
+     * written without being hashed, or be subtracted: see {@link BlockTransfer}.
+     *
+     * @return false if they cannot be used
+     */
+    public boolean inherit(BlockFile input) {
+        return sums.inherit(input);
     }
 
     /** What is to lie beside the file once it is finished. */
     public Optional<FileSubcells> subcells() {
-        return Optional.ofNullable(subcells).map(FileSubcells.Builder::build);
+        return sums.subcells();
     }
 
     /**
@@ -104,17 +110,85 @@ public final class BlockFileWriter implements Closeable {
         series = key;
         seriesId = id;
         anyBlock = false;
-        seriesHash = sum.hash().series(key);
+        sums.startSeries(key);
     }
 
     /** Adds rows, in order of time after those before. */
     public void add(MergedRows rows) throws IOException {
-        sum.add(grid, seriesHash, rows);
+        sums.add(rows);
+        addInherited(rows);
+    }
+
+    /** The same of rows whose sums were {@linkplain #inherit inherited}. */
+    public void addInherited(MergedRows rows) throws IOException {
         fragments.start(rows);
         ShapeBuffer full;
         while ((full = fragments.fill()) != null) {
             writeBlock(full);
         }
+        makeRoom();
+    }
+
+    /**
+     * Adds the rows of a block whose sums were inherited, after those in the buffer of its shape.
+     */
+    void append(DecodedBlock block, ShapeBuffer buffer) throws IOException {
+        for (int row = 0; row < block.rows(); ) {
+            if (buffer.isFull()) {
+                writeBlock(buffer);
+            }
+            int count = block.fitting(row, buffer);
+            fragments.reserve(buffer, count);
+            block.append(row, count, buffer);
+            row += count;
+        }
+        if (buffer.isFull()) {
+            writeBlock(buffer);
+        }
+        makeRoom();
+    }
+
+    /** The same as a block of its own, without decoding its values. */
+    void copy(BlockSource source, SeriesBlocks.Block block, ShapeBuffer buffer) throws IOException {
+        if (buffer.size > 0) {
+            writeBlock(buffer);
+        }
+        beginBlock();
+        BlockDecoder stored = source.open(block.number());
+        int length = encoder.copy(stored, source.stamps(stored), out);
+        ByteWriter statistics =
+                footer.block(
+                        buffer.shape,
+                        buffer.shapeNumber,
+                        length,
+                        block.rows(),
+                        block.minTime(),
+                        block.maxTime());
+        source.statisticsAround(block.number()).copy(block.number(), statistics);
+        makeRoom();
+    }
+
+    StampNumbers stamps() {
+        return stamps;
+    }
+
+    FileSums sums() {
+        return sums;
+    }
+
+    ShapeBuffer buffer(Shape shape) {
+        return fragments.buffer(shape);
+    }
+
+    boolean admits(Shape shape) {
+        return fragments.admits(shape);
+    }
+
+    int rowsMax(Shape shape) {
+        return ShapeBuffer.rowsMax(shape.size(), rowsPerBlock);
+    }
+
+    private void makeRoom() throws IOException {
         if (fragments.makeRoom()) {
             writeFilled();
         }
@@ -134,17 +208,18 @@ public final class BlockFileWriter implements Closeable {
     }
 
     private void writeBlock(ShapeBuffer rows) throws IOException {
+        beginBlock();
+        footer.block(rows, encoder.encode(rows, out));
+        rows.clear();
+    }
+
+    private void beginBlock() throws IOException {
         if (!anyBlock) {
             footer.series(series);
             ids.add(seriesId);
-            if (subcells != null) {
-                subcells.series(seriesHash);
-            }
+            sums.keepSeries();
             anyBlock = true;
         }
-        int length = encoder.encode(rows, out);
-        footer.block(rows, length);
-        rows.clear();
         if (out.size() >= WRITE_BYTES) {
             writeOut();
         }
@@ -179,6 +254,16 @@ public final class BlockFileWriter implements Closeable {
     /** Ends the file; it is on disk, but not its name. */
     public Written finish() throws IOException {
         writeOut();
+        FileSummary summary = footer.summary(sums.geometry(), stamps.table());
+        DigestGrid grid = sums.grid();
+        if (grid.total().values() != summary.values()) {
+            throw new IOException(
+                    "a new block file has "
+                            + summary.values()
+                            + " values, but its sums count "
+                            + grid.total().values()
+                            + "; it is discarded. Check the shard's files with anneal inspect.");
+        }
         Sections.Packed[] sections = footer.sections(stamps.table(), grid);
         Sections.Place[] places = new Sections.Place[sections.length];
         for (int i = 0; i < sections.length; i++) {
@@ -188,7 +273,7 @@ public final class BlockFileWriter implements Closeable {
                             written, stored.length, sections[i].rawBytes(), Sections.crc(stored));
             write(stored, stored.length);
         }
-        FileSummary summary = footer.summary(geometry, stamps.table());
+
         writeTail(places, summary);
         writeOut();
         file.force();

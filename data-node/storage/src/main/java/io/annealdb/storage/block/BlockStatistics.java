@@ -3,6 +3,7 @@ package io.annealdb.storage.block;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Shape;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 
 /**
@@ -100,6 +101,12 @@ final class BlockStatistics {
                 left--;
             }
         }
+    }
+
+    /** Appends those of a block as they are stored. */
+    void copy(int block, ByteWriter out) {
+        int end = block + 1 < endBlock ? (int) starts.get(block + 1 - firstBlock) : bytes.length;
+        out.writeBytes(bytes, (int) starts.get(block - firstBlock), end);
     }
 
     private ByteReader readerAt(int block) {

@@ -69,13 +69,22 @@ final class FileStatistics {
     }
 
     private BlockStatistics read(int piece) {
-        int first = pieces.firstBlock(piece);
-        int end = piece + 1 < pieces.count() ? pieces.firstBlock(piece + 1) : index.blockCount();
-        BlockStatistics read =
-                file.read(
-                        pieces.place(piece),
-                        stored -> new BlockStatistics(index, first, end, stored.raw()));
+        BlockStatistics read = decode(piece);
         cache.remove(cached.getAndSet(piece, cache.add(read, read.heapBytes())));
         return read;
+    }
+
+    /** The piece that has a block's statistics, for a single pass; null if it has more bytes. */
+    BlockStatistics readUncached(int block, int bytesMax) {
+        int piece = pieces.pieceOf(block);
+        return pieces.place(piece).rawBytes() > bytesMax ? null : decode(piece);
+    }
+
+    private BlockStatistics decode(int piece) {
+        int first = pieces.firstBlock(piece);
+        int end = piece + 1 < pieces.count() ? pieces.firstBlock(piece + 1) : index.blockCount();
+        return file.read(
+                pieces.place(piece),
+                stored -> new BlockStatistics(index, first, end, stored.raw()));
     }
 }

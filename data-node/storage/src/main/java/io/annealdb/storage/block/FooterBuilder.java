@@ -81,30 +81,41 @@ final class FooterBuilder implements Closeable {
 
     /** Adds a block of the series that has begun. */
     void block(ShapeBuffer block, int length) throws IOException {
-        if (!shapesOfMeasurement.get(block.shapeNumber)) {
-            shapesOfMeasurement.set(block.shapeNumber);
-            shapes.put(block.shapeNumber, block.shape);
+        ByteWriter out =
+                block(
+                        block.shape,
+                        block.shapeNumber,
+                        length,
+                        block.size,
+                        block.times[0],
+                        block.times[block.size - 1]);
+        for (int column = 0; column < block.shape.size(); column++) {
+            FieldType type = block.shape.type(column);
+            ColumnStatistics.of(type, block.columns[column], block.size).write(out);
         }
-        long first = block.times[0];
-        long last = block.times[block.size - 1];
-        index.writeUnsigned(block.shapeNumber);
+    }
+
+    /** The same; returns where the caller is to write its statistics. */
+    ByteWriter block(Shape shape, int shapeNumber, int length, int rowCount, long first, long last)
+            throws IOException {
+        if (!shapesOfMeasurement.get(shapeNumber)) {
+            shapesOfMeasurement.set(shapeNumber);
+            shapes.put(shapeNumber, shape);
+        }
+        index.writeUnsigned(shapeNumber);
         index.writeUnsigned(length);
-        index.writeUnsigned(block.size);
+        index.writeUnsigned(rowCount);
         index.writeZigzag(first - lastMinTime);
         index.writeUnsigned(last - first);
         lastMinTime = first;
-        ByteWriter ofBlock = statistics.nextBlock();
-        for (int column = 0; column < block.shape.size(); column++) {
-            FieldType type = block.shape.type(column);
-            ColumnStatistics.of(type, block.columns[column], block.size).write(ofBlock);
-        }
         minTime = Math.min(minTime, first);
         maxTime = Math.max(maxTime, last);
-        rows += block.size;
-        values += (long) block.size * block.shape.size();
+        rows += rowCount;
+        values += (long) rowCount * shape.size();
         blocksOfSeries++;
         blockCount++;
         indexBytes.written();
+        return statistics.nextBlock();
     }
 
     long statisticsBytes() {

@@ -42,6 +42,8 @@ final class FragmentSorter {
     private int group;
     private int[] done = new int[8]; // stamps of the row's fragments that are written
     private int doneCount;
+    private Shape askedShape; // last time
+    private ShapeBuffer askedBuffer;
     private long heapBytes;
     private int shapesBefore; // the measurement
 
@@ -73,6 +75,20 @@ final class FragmentSorter {
     /** The series that follow are of another measurement. */
     void startMeasurement() {
         shapesBefore = shapeNumbers.size();
+    }
+
+    /** Whether a block of that shape keeps the file's shapes within their bound. */
+    boolean admits(Shape shape) {
+        return !isCrowded() || shapeNumbers.containsKey(shape);
+    }
+
+    /** Valid until {@link #makeRoom}. */
+    ShapeBuffer buffer(Shape shape) {
+        if (shape != askedShape) {
+            askedBuffer = buffers.computeIfAbsent(shape, this::newBuffer);
+            askedShape = shape;
+        }
+        return askedBuffer;
     }
 
     private boolean isCrowded() {
@@ -114,7 +130,7 @@ final class FragmentSorter {
     private ShapeBuffer bufferOfPicked() {
         ShapeBuffer known = byLanes.get(picked);
         if (known == null) {
-            known = buffers.computeIfAbsent(shapeOfPicked(), this::newBuffer);
+            known = buffer(shapeOfPicked());
             byLanes.put((BitSet) picked.clone(), known);
         }
         return known;
@@ -133,7 +149,8 @@ final class FragmentSorter {
         return buffer;
     }
 
-    private void reserve(ShapeBuffer buffer, int more) {
+    /** To be called before rows are put into a buffer. */
+    void reserve(ShapeBuffer buffer, int more) {
         if (buffer.size == 0) {
             filled.add(buffer);
         }
@@ -286,6 +303,7 @@ final class FragmentSorter {
         if (heapBytes <= HEAP_BYTES_MAX) {
             return false;
         }
+        askedShape = null;
         byLanes.clear();
         buffers.values().removeIf(buffer -> buffer.size == 0);
         heapBytes = Each.sum(buffers.values(), ShapeBuffer::heapBytes);

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class LaneGroups {
     /** Up to so many shapes in a piece get blocks of their own. */
-    private static final int SHAPES_MAX = 8;
+    static final int SHAPES_MAX = 8;
 
     /** Lanes that share fewer rows of a long piece do so by chance, and will not in the next. */
     private static final int SHARED_ROWS_MIN = 4;

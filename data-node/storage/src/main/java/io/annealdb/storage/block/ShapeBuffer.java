@@ -66,6 +66,11 @@ final class ShapeBuffer {
         return isFull() ? 0 : rowsMax - size;
     }
 
+    /** In bytes. */
+    long textRoom() {
+        return TEXT_BYTES_MAX - textBytes;
+    }
+
     void text(int column, int row, byte[] text) {
         texts[column][row] = text;
         textBytes += text.length;

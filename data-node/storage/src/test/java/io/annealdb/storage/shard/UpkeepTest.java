@@ -117,6 +117,6 @@ class UpkeepTest {
             forgetting.add(0, fixture.rows.mixed(1));
             forgetting.commit((values, bytes) -> written.add(bytes));
         }
-        assertThat(written).hasSize(200).filteredOn(bytes -> bytes > 0).hasSize(99);
+        assertThat(written).hasSize(200).filteredOn(bytes -> bytes > 0).hasSize(100);
     }
 }

@@ -1,14 +1,13 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
-import io.annealdb.points.DeleteIndex;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
-import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,7 +18,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The cells where own sums may count a value that does not show: blocks of one series in two files
- * overlap in time, or a delete reaches in. For one thread at a time.
+ * overlap in time, or deletes reach many series. For one thread at a time.
  */
 final class DirtyCells {
     private static final int COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
@@ -128,7 +127,18 @@ final class DirtyCells {
         return GridGeometry.bucket(hash.series(key));
     }
 
-    void markHidden(BlockFile file, Delete delete) {
+    /** Marks what a snapshot's deletes, from one on, may hide in its files. */
+    void markHidden(Snapshot snapshot, int from) {
+        for (ShardFile file : snapshot.files()) {
+            for (int i = Math.max(from, file.entry().deletesApplied());
+                    i < snapshot.kept().size();
+                    i++) {
+                markHidden(file.file(), snapshot.deletes().get(i));
+            }
+        }
+    }
+
+    private void markHidden(BlockFile file, Delete delete) {
         if (!file.summary().isReachedBy(delete)) {
             return;
         }
@@ -146,16 +156,6 @@ final class DirtyCells {
             if (from <= to) {
                 bucket = bucket < 0 ? bucketOf(key) : bucket;
                 mark(bucket, from, to);
-            }
-        }
-    }
-
-    void markHidden(CachedSeries series, DeleteIndex deletes) {
-        for (Delete delete : deletes.of(series.key())) {
-            long from = Math.max(delete.minTime(), series.minTime());
-            long to = Math.min(delete.maxTime(), series.maxTime());
-            if (from <= to) {
-                mark(bucketOf(series.key()), from, to);
             }
         }
     }

@@ -1,8 +1,6 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
-import io.annealdb.points.DeleteIndex;
-import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
@@ -18,6 +16,7 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The sums over what a {@link ShardDigest} has counted of its shard, and the cells in which they
@@ -30,6 +29,11 @@ final class RunningSums {
     /** One walk reads so many under the digest's lock, where cells would be read without it. */
     private static final int SHARED_BLOCKS_MAX = 1_024;
 
+    /** Deleted series are read twice: where more than one of so many is, cells are read once. */
+    private static final int DELETED_PART = 2;
+
+    private final GridGeometry geometry;
+    private final SeriesIndex index;
     private final DigestGrid grid = new DigestGrid();
     private final GridSum sum;
     private final DirtyCells dirty;
@@ -38,7 +42,10 @@ final class RunningSums {
     private SharedSums shared; // of one walk over a cache; null until a series needs it
     private long sharedLeft; // how many more series that walk corrects one by one
     private long sharedBlocksLeft; // and how many of their blocks it reads
-    private int deletesSeen;
+
+    // How many of the shard's first deletes the sums account for, in rows of files and of caches.
+    private int deletesInFiles;
+    private int deletesInCaches;
 
     /**
      * @param kept of the same files, and of the first of its deletes
@@ -52,6 +59,9 @@ final class RunningSums {
             SeriesIndex index,
             int seriesMax) {
         this.seriesMax = seriesMax;
+        this.geometry = geometry;
+        this.index = index;
+        this.deletesInCaches = snapshot.kept().size();
         this.sum = new GridSum(geometry);
         this.cached = new CachedSum(sum);
         this.dirty = new DirtyCells(geometry, index, sum.hash());
@@ -61,13 +71,13 @@ final class RunningSums {
         }
         if (kept.isPresent()) {
             grid.add(kept.get().grid());
-            deletesSeen = kept.get().deletes();
+            deletesInFiles = kept.get().deletes();
         } else {
-            beginWithFooters(snapshot, geometry);
+            beginWithFooters(snapshot);
         }
     }
 
-    private void beginWithFooters(Snapshot snapshot, GridGeometry geometry) {
+    private void beginWithFooters(Snapshot snapshot) {
         for (ShardFile file : snapshot.files()) {
             grid.add(file.file().digest());
             if (file.file().summary().geometry() != FileSummary.geometryCheck(geometry)) {
@@ -76,12 +86,6 @@ final class RunningSums {
         }
         dirty.markOverlaps(snapshot, () -> shared(snapshot));
         endCorrections();
-        for (ShardFile file : snapshot.files()) {
-            for (int i = file.entry().deletesApplied(); i < snapshot.deletes().size(); i++) {
-                dirty.markHidden(file.file(), snapshot.deletes().get(i));
-            }
-        }
-        deletesSeen = snapshot.deletes().size();
     }
 
     private void beginCorrections(Snapshot snapshot) {
@@ -116,18 +120,35 @@ final class RunningSums {
 
     /** Whether the grid is right as it is, with so many deletes. */
     boolean hasCounted(int deletes) {
-        return deletesSeen == deletes && dirty.isEmpty();
+        return deletesInFiles == deletes && dirty.isEmpty();
     }
 
-    /** Empties the dirty cells: they are to be read, and added. */
-    BitSet takeDirty() {
-        BitSet taken = dirty.take();
-        taken.stream().forEach(this::empty);
-        return taken;
+    /**
+     * Empties the dirty cells, and counts the deletes as applied to the files. The caller reads
+     * what that takes, and adds it.
+     *
+     * @param snapshot the one that was just added
+     */
+    PendingReads takePending(Snapshot snapshot) {
+        PendingReads deletes = takePendingDeletes(snapshot);
+        PendingReads all =
+                new PendingReads(dirty.take(), deletes.deleted(), deletes.deletesCounted());
+        all.emptyCells(grid);
+        return all;
     }
 
-    private void empty(int cell) {
-        grid.set(cell / GridGeometry.BUCKETS, cell % GridGeometry.BUCKETS, CellDigest.EMPTY);
+    /** The same without the dirty cells, which any later snapshot can give. */
+    PendingReads takePendingDeletes(Snapshot snapshot) {
+        RoaringBitmap deleted = DeletedSeries.of(snapshot, deletesInFiles, index);
+        if (!deleted.isEmpty()
+                && deleted.getLongCardinality()
+                        > snapshot.ids().getLongCardinality() / DELETED_PART) {
+            dirty.markHidden(snapshot, deletesInFiles);
+            deleted.clear();
+        }
+        PendingReads pending = new PendingReads(new BitSet(), deleted, deletesInFiles);
+        deletesInFiles = snapshot.kept().size();
+        return pending;
     }
 
     void add(DigestGrid read) {
@@ -136,25 +157,27 @@ final class RunningSums {
 
     /** Counts what came to the shard since the last time. */
     void add(Snapshot snapshot) {
+        applyDeletesToCaches(snapshot);
         for (Snapshot.Part part : snapshot.caches()) {
             addCache(snapshot, part.cache(), part.mark());
         }
-        addDeletes(snapshot);
-    }
-
-    /** Counts the rest of the cache that stepped back, and what the snapshot's deletes hide. */
-    void addLeaving(Snapshot snapshot) {
-        if (snapshot.flushing() != null) {
-            addCache(snapshot, snapshot.flushing(), snapshot.flushingMark());
-        }
-        addDeletes(snapshot);
     }
 
     /**
-     * As {@link #addLeaving}; of a cache of which nothing was counted yet, the sums of its file are
-     * taken.
+     * Marks what a merge drops and the sums still count, since it cannot be read afterwards.
+     *
+     * @param merged its inputs, and the deletes that it has applied
+     */
+    void markDropped(Snapshot merged) {
+        dirty.markHidden(merged, deletesInFiles);
+    }
+
+    /**
+     * Counts the rest of the cache that was flushed; if nothing of it was counted yet, by the sums
+     * of its files.
      */
     void addFlushed(Snapshot snapshot, List<ShardFile> written) {
+        applyDeletesToCaches(snapshot);
         RowCache cache = snapshot.flushing();
         if (cache.digestedMark() < 0) {
             beginCorrections(snapshot);
@@ -163,7 +186,7 @@ final class RunningSums {
             written.forEach(file -> grid.add(file.file().digest()));
             cache.digestedUpTo(snapshot.flushingMark());
         }
-        addLeaving(snapshot);
+        addCache(snapshot, cache, snapshot.flushingMark());
     }
 
     /** Marks where rows of a cache may meet others of their series that were counted before. */
@@ -232,12 +255,11 @@ final class RunningSums {
                 fresh.unique()
                         && (!anyBefore
                                 || fresh.minTime() > before
-                                || standsAlone(snapshot, series, fresh))
-                        && !fresh.anyBelow(
-                                snapshot.deletesFor(
-                                        series.key(), fresh.minTime(), fresh.maxTime()));
+                                || standsAlone(snapshot, series, fresh));
         if (clean) {
-            cached.add(fresh, hash, grid);
+            List<Delete> deletes =
+                    snapshot.deletesFor(series.key(), fresh.minTime(), fresh.maxTime());
+            cached.add(fresh, fresh.anyBelow(deletes) ? deletes : List.of(), hash, grid);
         } else {
             overlapping(snapshot, series, fresh, false);
         }
@@ -306,19 +328,35 @@ final class RunningSums {
         return newest;
     }
 
-    private void addDeletes(Snapshot snapshot) {
-        List<Delete> deletes = snapshot.deletes();
-        if (deletes.size() <= deletesSeen) {
-            return;
+    /** Takes out what new deletes hide of the rows that were counted in caches. */
+    private void applyDeletesToCaches(Snapshot snapshot) {
+        if (snapshot.kept().size() > deletesInCaches && snapshot.hasCachedRows()) {
+            HiddenSums hidden = new HiddenSums(snapshot, deletesInCaches, geometry);
+            RoaringBitmap done = new RoaringBitmap(); // a series may be in both caches
+            for (Snapshot.Part part : snapshot.caches()) {
+                part.cache()
+                        .forEachSeries(
+                                series -> {
+                                    Optional<SeriesReader.Wanted> reach =
+                                            hidden.reach(series.key());
+                                    if (reach.isPresent() && done.checkedAdd(series.id())) {
+                                        applyDeletes(snapshot, series, reach.get(), hidden);
+                                    }
+                                });
+            }
+            hidden.correct(grid);
         }
-        List<Delete> added = deletes.subList(deletesSeen, deletes.size());
-        for (ShardFile file : snapshot.files()) {
-            added.forEach(delete -> dirty.markHidden(file.file(), delete));
+        deletesInCaches = Math.max(deletesInCaches, snapshot.kept().size());
+    }
+
+    private void applyDeletes(
+            Snapshot snapshot, CachedSeries series, SeriesReader.Wanted reach, HiddenSums hidden) {
+        List<CacheRuns> counted = SharedSums.counted(snapshot, series.key(), reach);
+        if (counted.stream().anyMatch(rows -> meetsBlocks(snapshot, series, rows))) {
+            int bucket = GridGeometry.bucket(sum.hash().series(series.key()));
+            counted.forEach(rows -> dirty.mark(rows, bucket));
+        } else if (!counted.isEmpty()) {
+            hidden.addCached(series, counted, reach);
         }
-        DeleteIndex bySeries = new DeleteIndex(added);
-        for (Snapshot.Part part : snapshot.caches()) {
-            part.cache().forEachSeries(series -> dirty.markHidden(series, bySeries));
-        }
-        deletesSeen = deletes.size();
     }
 }

@@ -12,7 +12,6 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.Closeable;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -25,15 +24,17 @@ import java.util.function.Function;
  *
  * <pre>
  *   first time   own sums of the files' footers, dirty cells marked
- *   later        rows that came since: of times of their own, hidden by nothing ─▶ added; else their cell is dirty
+ *   later        rows that came since: of times of their own ─▶ added; else their cell is dirty
+ *                deletes that came since ─▶ what they hide is read, and subtracted
  *   at the end   dirty cells ─▶ emptied here, read from the snapshot, added
  * </pre>
  *
  * A cell is dirty where own sums may count a value that does not show: blocks of one series in two
- * files overlap in time, or a delete reaches in. A flush and a compaction change nothing here,
- * since content stays the same; but a flush counts a cache before it lets go of it. So what it does
- * is guarded by this object, and cells are read without that lock: else no shard could take writes
- * while one of them reads. What comes meanwhile is added to a cell beside what is read of it.
+ * files overlap in time, or deletes reach most series. A flush and a compaction change nothing
+ * here, since content stays the same; but a flush counts a cache before it lets go of it. So what
+ * it does is guarded by this object, and cells are read without that lock: else no shard could take
+ * writes while one of them reads. What comes meanwhile is added to a cell beside what is read of
+ * it.
  */
 public final class ShardDigest {
     /** Sums that took less reading are not worth their heap while the shard is closed. */
@@ -168,13 +169,17 @@ public final class ShardDigest {
         }
         int changes = shard.contentChanges();
         RunningSums begun;
+        PendingReads.Correction correction;
         try (Snapshot snapshot = shard.snapshot()) {
             begun = begunFrom(snapshot);
             begun.add(snapshot); // a flush that has counted already lets go of its cache any time
+            correction = begun.takePendingDeletes(snapshot).read(snapshot, geometry, index);
+            begun.add(correction.grid());
         }
         synchronized (this) {
             if (departures == before && changes == shard.contentChanges()) {
                 running = begun;
+                valuesRead += correction.valuesRead();
                 contentChanges = changes;
             }
         }
@@ -226,8 +231,8 @@ public final class ShardDigest {
                 .map(Seed::sums);
     }
 
-    /** What a digest counts at once, and the cells that it has left to be read. */
-    private record Counted(Snapshot snapshot, RunningSums running, BitSet left)
+    /** What a digest counts at once, and what it has left to be read. */
+    private record Counted(Snapshot snapshot, RunningSums running, PendingReads left)
             implements Closeable {
         @Override
         public void close() {
@@ -247,7 +252,7 @@ public final class ShardDigest {
         }
         try {
             count(snapshot, changes);
-            BitSet left = running.takeDirty();
+            PendingReads left = running.takePending(snapshot);
             sums.accept(running.grid());
             return new Counted(snapshot, running, left);
         } catch (RuntimeException e) {
@@ -266,10 +271,10 @@ public final class ShardDigest {
     }
 
     private DigestGrid read(Counted counted) {
-        DigestGrid read = null;
+        PendingReads.Correction read = null;
         try {
-            read = new CellReader(geometry, index).read(counted.snapshot(), counted.left());
-            return read;
+            read = counted.left().read(counted.snapshot(), geometry, index);
+            return read.grid();
         } finally {
             complete(counted.running(), read);
         }
@@ -278,27 +283,22 @@ public final class ShardDigest {
     /**
      * @param read null if the cells that were emptied could not be read: then all begins anew
      */
-    private synchronized void complete(RunningSums counted, DigestGrid read) {
+    private synchronized void complete(RunningSums counted, PendingReads.Correction read) {
         if (read == null) {
             running = null;
         } else if (running == counted) {
-            running.add(read);
-            valuesRead += read.total().values();
+            running.add(read.grid());
+            valuesRead += read.valuesRead();
         }
     }
 
     /**
-     * Called before a compaction lets go of its inputs: counts the rest of the cache that stepped
-     * back, and marks what deletes hide, while files and caches still show where that was.
+     * Called before a compaction lets go of its inputs.
+     *
+     * @param merged these, and the deletes that it has applied
      */
-    public void leaving() {
-        whileCounting(
-                () -> {
-                    // Not earlier: the sums may have begun since, with the file of that cache.
-                    try (Snapshot now = shard.snapshot()) {
-                        running.addLeaving(now);
-                    }
-                });
+    public void leaving(Snapshot merged) {
+        whileCounting(() -> running.markDropped(merged));
     }
 
     /** A sum that fails, of series that have rotted on disk, must not keep rows in memory. */
@@ -314,8 +314,8 @@ public final class ShardDigest {
     }
 
     /**
-     * As {@link #leaving}, of a flush: where nothing of the cache was counted yet, which is the
-     * rule while a shard is written to, the sums of the new file are.
+     * Called before a flush lets go of its cache: where nothing of the cache was counted yet, which
+     * is the rule while a shard is written to, the sums of the new file are.
      *
      * @param written what the cache has become; empty if deletes hide all of it
      */

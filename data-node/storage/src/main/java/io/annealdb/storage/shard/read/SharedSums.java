@@ -57,7 +57,7 @@ final class SharedSums {
     void merge(CachedSeries series, CacheRuns late, boolean added) {
         SeriesReader.Wanted wanted = SeriesReader.Wanted.versions(late.minTime(), late.maxTime());
         SeriesHash hash = sum.hash().series(series.key());
-        List<CacheRuns> cached = counted(series.key(), late);
+        List<CacheRuns> cached = counted(snapshot, series.key(), wanted);
         add(merged, series.id(), cached, wanted, hash, apart);
         if (added) {
             add(caches, series.id(), List.of(late), wanted, hash, apart);
@@ -66,13 +66,13 @@ final class SharedSums {
         add(merged, series.id(), cached, wanted, hash, together);
     }
 
-    private List<CacheRuns> counted(SeriesKey key, CacheRuns late) {
+    /** The rows of a series that were counted, of each cache that has any. */
+    static List<CacheRuns> counted(Snapshot snapshot, SeriesKey key, SeriesReader.Wanted times) {
         List<CacheRuns> counted = new ArrayList<>();
         for (Snapshot.Part part : snapshot.caches()) {
             CachedSeries held = part.held(key);
             if (held != null) {
-                CacheRuns runs =
-                        CacheRuns.counted(part.cache(), held, late.minTime(), late.maxTime());
+                CacheRuns runs = CacheRuns.counted(part.cache(), held, times.from(), times.to());
                 if (!runs.isEmpty()) {
                     counted.add(runs);
                 }

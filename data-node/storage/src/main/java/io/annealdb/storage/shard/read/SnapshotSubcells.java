@@ -1,6 +1,5 @@
 package io.annealdb.storage.shard.read;
 
-import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
@@ -91,14 +90,7 @@ final class SnapshotSubcells {
     /** Series of which files may hold values that others of their values hide. */
     private RoaringBitmap overlapping() {
         RoaringBitmap found = OverlappingSeries.of(snapshot);
-        List<Delete> deletes = snapshot.deletes();
-        for (ShardFile file : snapshot.files()) {
-            for (int i = file.entry().deletesApplied(); i < deletes.size(); i++) {
-                if (file.file().summary().isReachedBy(deletes.get(i))) {
-                    found.or(index.select(deletes.get(i).series(), file.file().ids()));
-                }
-            }
-        }
+        found.or(DeletedSeries.of(snapshot, 0, index));
         return found;
     }
 

@@ -103,6 +103,11 @@ public final class KeptDeletes {
         return new KeptDeletes(more);
     }
 
+    /** Those that the log had when it had so many. */
+    public KeptDeletes first(int count) {
+        return count == 0 ? NONE : new KeptDeletes(kept.subList(0, count));
+    }
+
     public KeptDeletes without(Predicate<Kept> gone) {
         return new KeptDeletes(kept.stream().filter(gone.negate()).toList());
     }

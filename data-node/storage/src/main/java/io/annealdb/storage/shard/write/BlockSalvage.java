@@ -5,15 +5,17 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
+import io.annealdb.storage.block.SuspectBlocks;
 import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.shard.state.DamageWatch;
+import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
+import io.annealdb.storage.shard.state.Snapshot;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.slf4j.Logger;
@@ -72,15 +74,18 @@ public final class BlockSalvage implements DamageWatch.Salvager {
         BlockFile file = damaged.file();
         shard.services().owner().checkRoom(file.bytes());
         BitSet bad = new BlockReader(file, false, ColumnArrays.usedAgain()).damagedBlocks();
-        List<ShardFile> written;
-        try (FileOutput output = new FileOutput(shard)) {
-            new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkNotClosing)
-                    .writeWithout(damaged, bad, output.writer());
-            written = output.finish(damaged.entry().deletesApplied());
-        }
-        if (bad.isEmpty() && !written.isEmpty() && contradictsSums(file, written.get(0).file())) {
-            shard.files().abandon(written);
-            return nothing(damaged, "its values are not those that were written");
+        List<ShardFile> written = writeWithout(damaged, bad);
+        if (bad.isEmpty() && !written.isEmpty()) {
+            try {
+                bad = SuspectBlocks.of(file, written.get(0).file(), shard.spec().grid());
+            } catch (RuntimeException e) {
+                shard.files().abandon(written);
+                throw e;
+            }
+            if (!bad.isEmpty()) {
+                shard.files().abandon(written);
+                written = writeWithout(damaged, bad);
+            }
         }
         LOG.warn(
                 "{} of the {} blocks of {}, with {} rows, are lost; the others are kept.",
@@ -91,15 +96,18 @@ public final class BlockSalvage implements DamageWatch.Salvager {
         return written;
     }
 
-    /** Then checksums do not tell what is wrong with the file, and no block can be trusted. */
-    private static boolean contradictsSums(BlockFile damaged, BlockFile written) {
-        byte[] sums;
-        try {
-            sums = damaged.digest().encode();
-        } catch (DamagedException sumsAreTheDamage) {
-            return false;
+    private List<ShardFile> writeWithout(ShardFile damaged, BitSet bad) throws IOException {
+        try (FileOutput output = new FileOutput(shard)) {
+            Snapshot input = Snapshot.ofFiles(List.of(damaged), KeptDeletes.NONE);
+            new FileMerge(
+                            shard.services(),
+                            input,
+                            ForgottenValues.NONE,
+                            shard::checkNotClosing,
+                            output.writer())
+                    .writeWithout(bad);
+            return output.finish(damaged.entry().deletesApplied());
         }
-        return !Arrays.equals(sums, written.digest().encode());
     }
 
     private static List<ShardFile> nothing(ShardFile damaged, String why) {

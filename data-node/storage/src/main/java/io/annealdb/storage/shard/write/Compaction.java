@@ -143,13 +143,20 @@ final class Compaction {
                 .owner()
                 .checkRoom(inputs.stream().mapToLong(file -> file.file().bytes()).sum());
         List<ShardFile> added;
+        Snapshot merged;
         try (Snapshot all = shard.snapshot().withoutCaches();
                 FileOutput output = new FileOutput(shard)) {
-            new FileMerge(shard.services(), ForgottenValues.NONE, shard.compactionPace())
-                    .write(inputs, all.kept(), output.writer());
+            merged = Snapshot.ofFiles(inputs, all.kept());
+            new FileMerge(
+                            shard.services(),
+                            merged,
+                            ForgottenValues.NONE,
+                            shard.compactionPace(),
+                            output.writer())
+                    .write();
             added = output.finish(all.kept().size());
         }
-        digest.leaving();
+        digest.leaving(merged);
         List<ShardFile> gone;
         try {
             gone = shard.files().change(added, Set.copyOf(inputs), shard::underLock);

@@ -1,13 +1,16 @@
 package io.annealdb.storage.shard.write;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.RewritePace;
+import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockFileWriter;
+import io.annealdb.storage.block.BlockTransfer;
+import io.annealdb.storage.block.SeriesBlocks;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.Candidate;
 import io.annealdb.storage.shard.read.SeriesReader;
-import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -19,77 +22,162 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Writes what files hold together into one: winners by stamp, without what deletes hide and without
- * values to be forgotten.
+ * values to be forgotten. Its work goes by what changes:
+ *
+ * <pre>
+ *   sums of the inputs' footers ─▶ inherited
+ *   unchanged blocks            ─▶ {@link BlockTransfer}
+ *   changed blocks              ─▶ subtracted from the sums; merged by row, hashed, encoded
+ * </pre>
+ *
+ * For one merge.
  */
 final class FileMerge {
-    private static final SeriesReader.Wanted EVERYTHING =
-            SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE);
+    /** Series of each file that show how much of it changes. */
+    private static final int SAMPLES = 64;
 
     private final ShardServices services;
     private final ForgottenValues forgotten;
     private final RewritePace pace;
+    private final BlockFileWriter writer;
+    private final Snapshot inputs;
+    private final List<BlockFile> files;
+    private final SeriesReader reader;
+    private final SeriesBlocks blocks;
+    private final BlockTransfer transfer;
+
+    /** Files whose sums are not inherited, by their positions. */
+    private final BitSet hashedAnew = new BitSet();
 
     /** Bytes that the pace was notified of; the last block of a series counts with the next one. */
     private long paced;
 
-    FileMerge(ShardServices services, ForgottenValues forgotten, RewritePace pace) {
+    /**
+     * @param inputs files alone, and the deletes to apply
+     */
+    FileMerge(
+            ShardServices services,
+            Snapshot inputs,
+            ForgottenValues forgotten,
+            RewritePace pace,
+            BlockFileWriter writer) {
         this.services = services;
+        this.inputs = inputs;
         this.forgotten = forgotten;
         this.pace = pace;
+        this.writer = writer;
+        this.files = Each.map(inputs.files(), ShardFile::file);
+        this.reader = new SeriesReader(inputs, false);
+        this.blocks = new SeriesBlocks(files);
+        this.transfer = new BlockTransfer(files, blocks, writer);
+        this.paced = writer.bytes();
+        writer.expect(inputs.ids().getCardinality());
     }
 
-    void write(List<ShardFile> files, KeptDeletes deletes, BlockFileWriter writer)
-            throws IOException {
-        Snapshot inputs = Snapshot.ofFiles(files, deletes);
-        write(inputs, new SeriesReader(inputs, false), writer);
+    void write() throws IOException {
+        for (int file = 0; file < files.size(); file++) {
+            hashedAnew.set(file, mostlyChanges(file) || !writer.inherit(files.get(file)));
+        }
+        writeAllSeries();
     }
 
-    /** Writes what one file holds in all but some of its blocks. */
-    void writeWithout(ShardFile file, BitSet blocks, BlockFileWriter writer) throws IOException {
-        Snapshot input = Snapshot.ofFiles(List.of(file), KeptDeletes.NONE);
-        SeriesReader reader = new SeriesReader(input, false);
-        reader.leaveOut(blocks);
-        write(input, reader, writer);
+    /** Of one damaged file, whose sums and statistics are not trusted: all but some blocks. */
+    void writeWithout(BitSet leftOut) throws IOException {
+        reader.leaveOut(leftOut);
+        hashedAnew.set(0);
+        writeAllSeries();
     }
 
-    private void write(Snapshot inputs, SeriesReader reader, BlockFileWriter writer)
-            throws IOException {
-        List<ShardFile> files = inputs.files();
-        RoaringBitmap ids = inputs.ids(); // known to the index from here on
-        long heapBytes = MergeGroups.heapBytes(files, services.options());
+    /** Then subtracting its changed blocks would cost more than the others save. */
+    private boolean mostlyChanges(int position) {
+        BlockFile file = files.get(position);
+        RoaringBitmap sample = new RoaringBitmap();
+        for (long i = 0; i < SAMPLES && file.seriesCount() > 0; i++) {
+            sample.add(file.idAt((int) (i * file.seriesCount() / SAMPLES)));
+        }
+        long[] balance = {0};
+        services.index()
+                .forEachKey(
+                        sample,
+                        (key, id) -> {
+                            find(key, id);
+                            for (int index = 0; index < blocks.size(); index++) {
+                                SeriesBlocks.Block block = blocks.get(index);
+                                if (block.file() == position) {
+                                    balance[0] +=
+                                            blocks.isChanged(index)
+                                                    ? block.values()
+                                                    : -block.values();
+                                }
+                            }
+                        });
+        return balance[0] > 0;
+    }
+
+    private void find(SeriesKey key, int id) {
+        blocks.find(id, inputs.deletesFor(key, Long.MIN_VALUE, Long.MAX_VALUE), hashedAnew);
+        if (forgotten.mayHave(id)) {
+            blocks.markAllChanged();
+        }
+    }
+
+    private void writeAllSeries() throws IOException {
+        RoaringBitmap ids = inputs.ids();
+        long heapBytes = MergeGroups.heapBytes(inputs.files(), services.options());
         services.owner().checkHeap(heapBytes);
-        paced = writer.bytes();
-        writer.expect(ids.getCardinality());
         try (SeriesListing all = services.index().listing()) {
             IntFunction<SeriesKey> keys = all.keysInOrder(ids);
             for (int id : all.inOrder(ids).numbers()) {
-                write(new Candidate(keys.apply(id), id), reader, writer);
+                write(new Candidate(keys.apply(id), id));
                 services.owner().checkHeap(heapBytes);
             }
         }
     }
 
-    private void write(Candidate series, SeriesReader reader, BlockFileWriter writer)
-            throws IOException {
-        reader.startAll(series.key(), series.id(), EVERYTHING);
+    private void write(Candidate series) throws IOException {
+        find(series.key(), series.id());
         writer.startSeries(series.key(), series.id());
-        boolean any = false;
+        boolean planned = transfer.plan();
+        for (int from = 0, end; from < blocks.size(); from = end) {
+            end = blocks.stretchEnd(from);
+            if (planned && !blocks.isChanged(from)) {
+                for (int index = from; index < end; index++) {
+                    transfer.write(index);
+                    pace(blocks.get(index).values());
+                }
+            } else {
+                mergeRows(series, from, end);
+            }
+        }
+        writer.endSeries();
+    }
+
+    private void mergeRows(Candidate series, int from, int end) throws IOException {
+        boolean changed = blocks.isChanged(from);
+        for (int index = from; changed && index < end; index++) {
+            if (!hashedAnew.get(blocks.get(index).file())) {
+                transfer.subtract(index);
+            }
+            pace(0); // a long stretch of deleted rows can be ended too
+        }
+        long last = end < blocks.size() ? blocks.get(end).minTime() - 1 : Long.MAX_VALUE;
+        reader.startAll(
+                series.key(),
+                series.id(),
+                SeriesReader.Wanted.versions(blocks.get(from).minTime(), last));
         while (reader.next()) {
             MergedRows rows = reader.rows();
             long values = (long) rows.size() * rows.lanes().length;
-            if (forgotten.dropFrom(series.key(), series.id(), rows)) {
+            if (!changed) {
+                writer.addInherited(rows);
+            } else if (forgotten.dropFrom(series.key(), series.id(), rows)) {
                 writer.add(rows);
             }
-            pace(values, writer);
-            any = true;
-        }
-        writer.endSeries();
-        if (!any) {
-            pace(0, writer); // a long stretch of deleted series can be ended too
+            pace(values);
         }
     }
 
-    private void pace(long values, BlockFileWriter writer) throws IOException {
+    private void pace(long values) throws IOException {
         long bytes = writer.bytes();
         pace.after(values, bytes - paced);
         paced = bytes;

@@ -47,6 +47,11 @@ final class ForgottenValues {
         return witnesses.isEmpty();
     }
 
+    /** Whether some of them may be of that series. */
+    boolean mayHave(int id) {
+        return !witnesses.isEmpty() && witnesses.stream().allMatch(each -> each.names(id));
+    }
+
     /** Of how many points a value was left out. */
     long points() {
         return points;
@@ -54,7 +59,7 @@ final class ForgottenValues {
 
     /** Drops them from a piece of a merge; whether anything is left in it. */
     boolean dropFrom(SeriesKey series, int id, MergedRows piece) {
-        if (witnesses.isEmpty() || !witnesses.stream().allMatch(each -> each.names(id))) {
+        if (!mayHave(id)) {
             return true;
         }
         BitSet exactly = new BitSet();

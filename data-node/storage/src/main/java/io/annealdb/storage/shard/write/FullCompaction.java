@@ -188,8 +188,9 @@ final class FullCompaction {
         try {
             for (List<ShardFile> group : groups) {
                 try (FileOutput output = new FileOutput(shard)) {
-                    new FileMerge(shard.services(), forgotten, pace)
-                            .write(group, deletes, output.writer());
+                    Snapshot inputs = Snapshot.ofFiles(group, deletes);
+                    new FileMerge(shard.services(), inputs, forgotten, pace, output.writer())
+                            .write();
                     written.addAll(output.finish(deletes.size()));
                 }
             }

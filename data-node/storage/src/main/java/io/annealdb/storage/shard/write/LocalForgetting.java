@@ -12,6 +12,7 @@ import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.Manifest;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
+import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,9 +81,17 @@ public final class LocalForgetting implements Forgetting {
     }
 
     private void mergeInto(List<ShardFile> files) throws IOException {
-        FileMerge merge =
-                new FileMerge(shard.services(), ForgottenValues.NONE, shard::checkNotClosing);
-        ShardFile merged = file(writer -> merge.write(files, KeptDeletes.NONE, writer));
+        Snapshot inputs = Snapshot.ofFiles(files, KeptDeletes.NONE);
+        ShardFile merged =
+                file(
+                        writer ->
+                                new FileMerge(
+                                                shard.services(),
+                                                inputs,
+                                                ForgottenValues.NONE,
+                                                shard::checkNotClosing,
+                                                writer)
+                                        .write());
         files.forEach(this::remove);
         files.clear();
         files.add(merged);

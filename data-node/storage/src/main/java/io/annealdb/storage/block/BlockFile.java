@@ -53,10 +53,18 @@ public final class BlockFile extends PinnedFile {
 
         /** It has very many series, and {@link #writeIndex} would spare the next start a lot. */
         default void unindexed(BlockFile file) {}
+
+        /** Whether a side file of about so many bytes may be written, on the caller's thread. */
+        default boolean allowsSideFile(long bytes) {
+            return false;
+        }
     }
 
     /** Of the heap, without its index. */
     private static final long OPEN_BYTES = 4 << 10;
+
+    /** Its shard keeps an entry for each measurement. */
+    private static final long HEAP_PER_NAME_BYTE = 8;
 
     private final Directory directory;
     private final Directory.ReadFile file;
@@ -90,13 +98,19 @@ public final class BlockFile extends PinnedFile {
         this.observer = observer;
         this.sections = ends.places();
         this.summary = ends.summary();
-        this.index = new LazyIndex(this, numbering, whole);
         this.measurements = section(Sections.MEASUREMENTS);
-        forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
+        this.index = new LazyIndex(this);
+        try {
+            index.open(numbering, whole);
+            forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
+        } catch (IOException | RuntimeException e) {
+            index.close();
+            throw e;
+        }
     }
 
-    BlockIndex index() {
-        return index.get();
+    BlockTable blocks() {
+        return index.blocks();
     }
 
     /** Finds out where its blocks lie, unless another thread does: of many series it takes long. */
@@ -109,16 +123,16 @@ public final class BlockFile extends PinnedFile {
     }
 
     /** What its side files name it by. */
-    IndexFile.Identity identity() {
+    SideFiles.Identity identity() {
         ByteWriter places = new ByteWriter(Sections.COUNT * Sections.ENTRY_BYTES);
         for (Sections.Place place : sections) {
             place.write(places);
         }
-        return new IndexFile.Identity(bytes, Sections.crc(places.toBytes()));
+        return new SideFiles.Identity(bytes, Sections.crc(places.toBytes()));
     }
 
-    void noteUnindexed() {
-        observer.unindexed(this);
+    Observer observer() {
+        return observer;
     }
 
     /**
@@ -251,14 +265,15 @@ public final class BlockFile extends PinnedFile {
         return whileOpen(() -> decoder.apply(place.read(file, bytes)));
     }
 
-    private interface Read<T> {
+    interface Read<T> {
         T get() throws IOException;
     }
 
-    private <T> T whileOpen(Read<T> read) {
+    /** What is malformed or cut short is damage. */
+    <T> T whileOpen(Read<T> read) {
         try {
             return read.get();
-        } catch (MalformedException | EOFException e) {
+        } catch (MalformedException | IllegalArgumentException | EOFException e) {
             throw damaged(e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(path() + " cannot be read", e);
@@ -300,7 +315,7 @@ public final class BlockFile extends PinnedFile {
 
     /** Gives each measurement with each of its shapes; decoded for each call. */
     public void forEachShape(BiConsumer<String, Shape> visitor) {
-        BlockIndex.forEachShape(measurements, index.shapes(), visitor);
+        FileShapes.forEach(measurements, index.shapes(), visitor);
     }
 
     /** Of its widest shape. */
@@ -325,21 +340,22 @@ public final class BlockFile extends PinnedFile {
     }
 
     public int blockCount() {
-        return index().blockCount();
+        return blocks().blockCount();
     }
 
-    /** About, with the fields of a measurement for each series; reads nothing. */
+    /** About, with the fields of its measurements and without what is cached; reads nothing. */
     public long heapBytes() {
-        return OPEN_BYTES + index.heapBytes();
+        return OPEN_BYTES
+                + index.heapBytes()
+                + HEAP_PER_NAME_BYTE * rawBytes(Sections.MEASUREMENTS);
     }
 
     /** How many blocks of a series reach into a range of time, both ends included. */
     public int blocksIn(int id, long from, long to) {
-        int first = firstBlock(id);
-        int end = first < 0 ? first : endBlock(id);
+        BlockCursor blocks = blocksOf(id, from, to);
         int count = 0;
-        for (int block = first; block < end; block++) {
-            if (minTime(block) <= to && from <= maxTime(block)) {
+        for (int block = blocks.first(); block < blocks.end(); block++) {
+            if (blocks.overlaps(block, from, to)) {
                 count++;
             }
         }
@@ -348,81 +364,58 @@ public final class BlockFile extends PinnedFile {
 
     /** How many series have a block here. */
     public int seriesCount() {
-        return index().seriesCount();
+        return index.series().seriesCount();
     }
 
     /** Where a series stands among those of the file in the order of keys, from 0; -1 if not. */
     public int place(int id) {
-        return index().place(id);
+        return index.series().place(id);
     }
 
     /** The number of the series that stands at a place in the order of keys. */
     public int idAt(int place) {
-        return index().idAt(place);
+        return index.series().idAt(place);
     }
 
     /** Quicker than {@link #place} for one series after the other. */
     public SeriesFinder finder() {
-        return new SeriesFinder(index());
+        return new SeriesFinder(index.series());
     }
 
-    /** First block of a series, -1 if the file has none of it. */
-    public int firstBlock(int id) {
-        int place = place(id);
-        return place < 0 ? -1 : index().firstBlockAt(place);
+    /** As {@link BlockCursor#select}. */
+    public BlockCursor blocksOf(int id, long from, long to) {
+        return new BlockCursor(this).select(place(id), from, to);
     }
 
-    /** After the last block of a series that the file has. */
-    public int endBlock(int id) {
-        return index().firstBlockAt(place(id) + 1);
+    public BlockCursor blocksOf(int id) {
+        return blocksOf(id, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** First block of the series that stands at a place; of the place after the last: the end. */
-    public int firstBlockAt(int place) {
-        return index().firstBlockAt(place);
-    }
-
-    public Shape shape(int block) {
-        return index().shape(block);
-    }
-
-    public int rows(int block) {
-        return index().rows(block);
-    }
-
-    /** On disk. */
-    public int bytes(int block) {
-        return index().length(block);
-    }
-
-    public long minTime(int block) {
-        return index().minTime(block);
-    }
-
-    public long maxTime(int block) {
-        return index().maxTime(block);
+    int firstBlockAt(int place) {
+        return index.series().firstBlockAt(place);
     }
 
     FileStatistics statistics() {
         FileStatistics known = statistics;
-        return known == null ? openStatistics(index()) : known;
+        return known == null ? openStatistics() : known;
     }
 
-    private synchronized FileStatistics openStatistics(BlockIndex blocks) {
+    private synchronized FileStatistics openStatistics() {
         if (statistics == null) {
             Sections.Place section = sections[Sections.STATISTICS];
             statistics =
                     new FileStatistics(
                             this,
-                            blocks,
                             whileOpen(() -> StatisticsPieces.read(file, section)),
                             SectionCache.OF_PROCESS);
         }
         return statistics;
     }
 
-    /** Takes its statistics and stamps out of the cache. */
+    /** Takes its statistics, stamps and index pages out of the cache. */
     public synchronized void forgetSections() {
+        index.evict();
         if (statistics != null) {
             statistics.evict();
         }
@@ -494,22 +487,15 @@ public final class BlockFile extends PinnedFile {
         return bytes - blocksEnd() + BlockFileWriter.HEADER_BYTES;
     }
 
-    long blockOffset(int block) {
-        return index().offset(block);
-    }
-
     /** Where the footer begins. */
     long blocksEnd() {
         return sections[Sections.SERIES].offset();
     }
 
-    int blockBytes(int block) {
-        return index().length(block);
-    }
-
     @Override
     protected void closeFile() throws IOException {
         forgetSections();
+        index.close();
         file.close();
     }
 }

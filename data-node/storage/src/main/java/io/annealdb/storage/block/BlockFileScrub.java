@@ -81,12 +81,12 @@ public final class BlockFileScrub {
         BadBlock bad =
                 new BadBlock(
                         block,
-                        file.blockOffset(block),
-                        file.blockBytes(block),
+                        reader.index().offset(block),
+                        reader.index().bytes(block),
                         series.key(),
-                        file.rows(block),
-                        file.minTime(block),
-                        file.maxTime(block),
+                        reader.index().rows(block),
+                        reader.index().minTime(block),
+                        reader.index().maxTime(block),
                         reason(why));
         blocksOfSeries--;
         block++;
@@ -122,7 +122,7 @@ public final class BlockFileScrub {
         }
         rows.read(reader, block, piece -> sum.add(grid, seriesHash, piece));
         blocksOfSeries--;
-        return file.blockBytes(block++);
+        return reader.index().bytes(block++);
     }
 
     private void compareSums() {

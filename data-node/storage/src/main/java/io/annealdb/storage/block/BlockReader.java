@@ -24,6 +24,7 @@ public final class BlockReader {
     private static final int FETCHED_MAX = 64 * 1024;
 
     private final BlockFile file;
+    private final BlockCursor index;
     private final boolean counted;
     private final ColumnArrays arrays;
 
@@ -43,12 +44,17 @@ public final class BlockReader {
      */
     public BlockReader(BlockFile file, boolean counted, ColumnArrays arrays) {
         this.file = file;
+        this.index = new BlockCursor(file);
         this.counted = counted;
         this.arrays = arrays;
     }
 
     public BlockFile file() {
         return file;
+    }
+
+    public BlockCursor index() {
+        return index;
     }
 
     /** A run over one block, which is read when a merge comes to it. */
@@ -63,19 +69,19 @@ public final class BlockReader {
      * @throws DamagedException if the block is not what was written
      */
     public boolean hasRowBetween(int block, long minTime, long maxTime) {
-        long first = file.minTime(block);
-        long last = file.maxTime(block);
+        long first = index.minTime(block);
+        long last = index.maxTime(block);
         if (first >= minTime || last <= maxTime) {
             return first <= maxTime && last >= minTime;
         }
         arrays.takeBack();
-        long[] times = arrays.takeAtLeast(file.rows(block));
+        long[] times = arrays.takeAtLeast(index.rows(block));
         try {
             decoder(block).times(times);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }
-        int found = Arrays.binarySearch(times, 0, file.rows(block), minTime);
+        int found = Arrays.binarySearch(times, 0, index.rows(block), minTime);
         return found >= 0 || times[~found] <= maxTime;
     }
 
@@ -86,7 +92,7 @@ public final class BlockReader {
      */
     SeriesSummary.Column[] statistics(int block, int[] columns) {
         BlockStatistics piece = statisticsAround(block);
-        return piece == null ? null : piece.of(block, columns);
+        return piece == null ? null : piece.of(index, block, columns);
     }
 
     /**
@@ -99,7 +105,7 @@ public final class BlockReader {
     public boolean edge(int block, int[] columns, boolean first, long[] values) {
         BlockStatistics piece = statisticsAround(block);
         if (piece != null) {
-            piece.edge(block, columns, first, values);
+            piece.edge(index, block, columns, first, values);
         }
         return piece != null;
     }
@@ -129,8 +135,8 @@ public final class BlockReader {
         if (counted) {
             file.noteRead();
         }
-        int length = file.blockBytes(block) - 4;
-        int at = fetch(file.blockOffset(block), file.blockBytes(block));
+        int length = index.bytes(block) - 4;
+        int at = fetch(index.offset(block), index.bytes(block));
         CRC32C crc = new CRC32C();
         crc.update(fetched, at, length);
         if ((int) crc.getValue()
@@ -139,7 +145,7 @@ public final class BlockReader {
         }
         try {
             return new BlockDecoder(
-                    fetched, at, length, file.shape(block).size(), file.rows(block));
+                    fetched, at, length, index.shape(block).size(), index.rows(block));
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }

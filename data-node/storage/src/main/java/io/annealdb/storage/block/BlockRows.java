@@ -17,8 +17,8 @@ final class BlockRows {
 
     /** Gives the rows of a block in one or more pieces. */
     void read(BlockReader reader, int block, Consumer<MergedRows> pieces) {
-        if (shape != reader.file().shape(block)) {
-            shape = reader.file().shape(block);
+        if (shape != reader.index().shape(block)) {
+            shape = reader.index().shape(block);
             lanes = shape.columns().toArray(Shape.Column[]::new);
         }
         reader.arrays().takeBack();

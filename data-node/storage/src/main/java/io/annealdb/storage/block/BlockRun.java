@@ -13,7 +13,7 @@ final class BlockRun extends Run {
     private BlockDecoder decoder;
 
     BlockRun(BlockReader reader, int block, Feed feed) {
-        super(feed, reader.file().minTime(block), reader.file().maxTime(block));
+        super(feed, reader.index().minTime(block), reader.index().maxTime(block));
         this.reader = reader;
         this.file = reader.file();
         this.block = block;
@@ -21,7 +21,7 @@ final class BlockRun extends Run {
 
     @Override
     public int rows() {
-        return file.rows(block);
+        return reader.index().rows(block);
     }
 
     @Override
@@ -32,7 +32,7 @@ final class BlockRun extends Run {
     @Override
     protected void load(boolean whole) {
         decoder = reader.decoder(block);
-        size = file.rows(block);
+        size = reader.index().rows(block);
         try {
             keys = whole ? reader.arrays().take(size) : reader.arrays().takeAtLeast(size);
             decoder.times(keys);
@@ -46,7 +46,7 @@ final class BlockRun extends Run {
         int column = feed.column(place);
         long[] values = reader.arrays().take(rows);
         try {
-            texts[place] = decoder.column(column, file.shape(block).type(column), values);
+            texts[place] = decoder.column(column, reader.index().shape(block).type(column), values);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }

@@ -11,42 +11,38 @@ import io.annealdb.points.codec.MalformedException;
  * are decoded block by block, as they are asked for.
  */
 final class BlockStatistics {
-    private static final int COLUMN_BYTES_MAX = 5 * SectionReader.NUMBER_BYTES;
 
-    private final BlockIndex index;
     private final int firstBlock;
     private final int endBlock;
     private final byte[] bytes;
     private final PackedList starts;
 
     /** Of the blocks {@code [firstBlock, endBlock)}. */
-    BlockStatistics(BlockIndex index, int firstBlock, int endBlock, byte[] bytes) {
-        this.index = index;
+    BlockStatistics(BlockFile file, int firstBlock, int endBlock, byte[] bytes) {
+
         this.firstBlock = firstBlock;
         this.endBlock = endBlock;
         this.bytes = bytes;
-        this.starts = starts(index, firstBlock, endBlock, new Sections.Packed(bytes, bytes.length));
+        this.starts = starts(file, firstBlock, endBlock, bytes);
     }
 
     /** Where the statistics of each of the blocks {@code [first, end)} begin in theirs together. */
-    static PackedList starts(BlockIndex index, int first, int end, Sections.Packed stored) {
-        if (first < 0 || end < first || end > index.blockCount()) {
+    private static PackedList starts(BlockFile file, int first, int end, byte[] bytes) {
+        if (first < 0 || end < first || end > file.blockCount()) {
             throw new MalformedException("statistics of the blocks " + first + " to " + end);
         }
-        if (index.statisticsAt != null && end - first == index.blockCount()) {
-            return index.statisticsAt;
-        }
+
         PackedList found = new PackedList(end - first);
-        try (SectionReader in = new SectionReader(stored)) {
-            for (int block = first; block < end; block++) {
-                found.add(in.position());
-                Shape shape = index.shape(block);
-                for (int column = 0; column < shape.size(); column++) {
-                    ColumnStatistics.skip(shape.type(column), in.next(COLUMN_BYTES_MAX));
-                }
+        BlockCursor index = new BlockCursor(file);
+        ByteReader in = new ByteReader(bytes, 0, bytes.length);
+        for (int block = first; block < end; block++) {
+            found.add(in.position());
+            Shape shape = index.shape(block);
+            for (int column = 0; column < shape.size(); column++) {
+                ColumnStatistics.skip(shape.type(column), in);
             }
-            in.end();
         }
+        in.end();
         return found.end();
     }
 
@@ -65,9 +61,9 @@ final class BlockStatistics {
      * @param columns by their numbers in the block's shape; -1 for none
      * @return in the same order; null for none
      */
-    SeriesSummary.Column[] of(int block, int[] columns) {
+    SeriesSummary.Column[] of(BlockCursor index, int block, int[] columns) {
         SeriesSummary.Column[] wanted = new SeriesSummary.Column[columns.length];
-        Shape shape = shape(block);
+        Shape shape = index.shape(block);
         ByteReader in = readerAt(block);
         int place = -1;
         for (int column = 0, left = count(columns); left > 0; column++) {
@@ -88,8 +84,8 @@ final class BlockStatistics {
      *
      * @param values is given them, in the order of the columns
      */
-    void edge(int block, int[] columns, boolean first, long[] values) {
-        Shape shape = shape(block);
+    void edge(BlockCursor index, int block, int[] columns, boolean first, long[] values) {
+        Shape shape = index.shape(block);
         ByteReader in = readerAt(block);
         int place = -1;
         for (int column = 0, left = count(columns); left > 0; column++) {
@@ -119,10 +115,6 @@ final class BlockStatistics {
             count += column < 0 ? 0 : 1;
         }
         return count;
-    }
-
-    private Shape shape(int block) {
-        return index.shape(block);
     }
 
     /**

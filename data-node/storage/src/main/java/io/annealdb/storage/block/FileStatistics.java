@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 final class FileStatistics {
     private final BlockFile file;
-    private final BlockIndex index;
+
     private final StatisticsPieces pieces;
     private final SectionCache cache;
     private final AtomicReferenceArray<Reference<BlockStatistics>> cached;
 
-    FileStatistics(BlockFile file, BlockIndex index, StatisticsPieces pieces, SectionCache cache) {
+    FileStatistics(BlockFile file, StatisticsPieces pieces, SectionCache cache) {
         this.file = file;
-        this.index = index;
+
         this.pieces = pieces;
         this.cache = cache;
         this.cached = new AtomicReferenceArray<>(pieces.count());
@@ -82,9 +82,8 @@ final class FileStatistics {
 
     private BlockStatistics decode(int piece) {
         int first = pieces.firstBlock(piece);
-        int end = piece + 1 < pieces.count() ? pieces.firstBlock(piece + 1) : index.blockCount();
+        int end = piece + 1 < pieces.count() ? pieces.firstBlock(piece + 1) : file.blockCount();
         return file.read(
-                pieces.place(piece),
-                stored -> new BlockStatistics(index, first, end, stored.raw()));
+                pieces.place(piece), stored -> new BlockStatistics(file, first, end, stored.raw()));
     }
 }

@@ -42,7 +42,9 @@ final class FileSums {
 
     /** Adds the stored sums of a file; false, and nothing is added, if they cannot be used. */
     boolean inherit(BlockFile file) {
-        if (file.summary().geometry() != geometry) {
+        DigestGrid own = file.digest();
+        if (file.summary().geometry() != geometry
+                || own.total().values() != file.summary().values()) {
             return false;
         }
         if (subcells != null) {
@@ -51,7 +53,7 @@ final class FileSums {
                 return false;
             }
         }
-        added.add(file.digest());
+        added.add(own);
         return true;
     }
 

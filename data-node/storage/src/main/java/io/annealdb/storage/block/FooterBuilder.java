@@ -141,16 +141,9 @@ final class FooterBuilder implements Closeable {
 
     private ByteWriter indexHead() {
         ByteWriter out = new ByteWriter(256);
-        int shapeCount = shapes.isEmpty() ? 0 : shapes.lastKey() + 1;
-        out.writeUnsigned(shapeCount);
-        for (int number = 0; number < shapeCount; number++) {
-            Shape shape = shapes.get(number);
-            out.writeUnsigned(shape == null ? 0 : shape.size());
-            for (int column = 0; shape != null && column < shape.size(); column++) {
-                out.writeText(shape.name(column));
-                out.writeByte(shape.type(column).code());
-            }
-        }
+        Shape[] numbered = new Shape[shapes.isEmpty() ? 0 : shapes.lastKey() + 1];
+        Arrays.setAll(numbered, shapes::get);
+        FileShapes.write(numbered, out);
         out.writeUnsigned(blockCount);
         return out;
     }

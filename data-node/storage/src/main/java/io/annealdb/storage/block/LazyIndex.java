@@ -1,13 +1,12 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.Shape;
-import io.annealdb.points.codec.MalformedException;
-import java.io.EOFException;
-import java.io.FileNotFoundException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.roaringbitmap.RoaringBitmap;
@@ -15,54 +14,69 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link BlockIndex} of an open file. That of very many series is read once somebody asks: from
- * the {@link IndexFile} if that can be used, else from the footer. Any thread may use it.
+ * The {@link SeriesTable} and the {@link BlockTable} of an open file. Small ones are read from the
+ * footer into the heap. Large ones wait until somebody asks, and are read page by page from side
+ * files: a query of one series must not cost by all blocks of a year. Any thread may use it.
  */
-final class LazyIndex {
+final class LazyIndex implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LazyIndex.class);
 
     /** Of the keys of all series, unpacked: with more a start does not read them. */
     private static final int KEYS_BYTES_MAX = 1 << 18;
 
-    /** With more it is written down where the series lie: see {@link IndexFile}. */
+    /** With more the table of series gets a side file. */
     private static final int UNINDEXED_BYTES_MAX = 1 << 20;
 
-    // Of the heap, for each series and block.
-    private static final long SERIES_BYTES = 100;
-    private static final long BLOCK_BYTES = 16;
+    /** Of the footer's index, unpacked: with more the table of blocks gets a side file. */
+    private static final int RESIDENT_BYTES_MAX = 1 << 19;
 
     private final BlockFile file;
-    private final SeriesNumbering numbering; // null if the index was read at once
-    private final Shape[] shapes;
     private final Lock loading = new ReentrantLock();
-    private volatile BlockIndex index; // null until it is read
+    private final List<PageFile> sideFiles = new CopyOnWriteArrayList<>();
+    private SeriesNumbering numbering; // null if the tables were read at once
+    private Shape[] shapes;
+    private volatile BlockTable blocks; // null until it is read
+    private volatile SeriesTable series; // the same; read after the blocks
 
-    /** What the index will say of its series, if that is known before; else null. */
+    /** What the table will say of its series, if that is known before; else null. */
     private volatile RoaringBitmap assumedIds;
 
-    /**
-     * @param file whose sections can be read already
-     * @param atOnce whether it is read here, however many series there are
-     */
-    LazyIndex(BlockFile file, SeriesNumbering numbering, boolean atOnce) throws IOException {
+    LazyIndex(BlockFile file) {
         this.file = file;
-        if (atOnce || file.rawBytes(Sections.SERIES) <= KEYS_BYTES_MAX) {
-            this.numbering = null;
-            index = fromFooter(numbering);
-            shapes = index.shapes;
-        } else {
-            this.numbering = numbering;
-            shapes = BlockIndex.shapes(file.section(Sections.INDEX));
-        }
     }
 
-    BlockIndex get() {
-        BlockIndex known = index;
-        return known == null ? load() : known;
+    /**
+     * To be called once, before anything else.
+     *
+     * @param atOnce whether both tables are read from the footer here, however large they are
+     */
+    void open(SeriesNumbering numbers, boolean atOnce) throws IOException {
+        if (atOnce || file.rawBytes(Sections.SERIES) <= KEYS_BYTES_MAX && !hasManyBlocks()) {
+            blocks = buildBlocks();
+            series = SeriesTable.fromFooter(file, blocks.blockCount(), numbers);
+        } else {
+            numbering = numbers;
+            blocks = hasManyBlocks() ? pagedBlocks().orElse(null) : null;
+        }
+        shapes = blocks != null ? blocks.shapes() : FileShapes.of(file.section(Sections.INDEX));
+    }
+
+    BlockTable blocks() {
+        if (blocks == null) {
+            load();
+        }
+        return blocks;
+    }
+
+    SeriesTable series() {
+        if (series == null) {
+            load();
+        }
+        return series;
     }
 
     boolean isLoaded() {
-        return index != null;
+        return series != null;
     }
 
     /** Known without loading; shared, not to be changed. */
@@ -72,7 +86,7 @@ final class LazyIndex {
 
     RoaringBitmap ids() {
         RoaringBitmap assumed = assumedIds;
-        return index == null && assumed != null ? assumed : get().numbers;
+        return series == null && assumed != null ? assumed : series().numbers;
     }
 
     void assumeIds(RoaringBitmap ids) {
@@ -86,14 +100,12 @@ final class LazyIndex {
     }
 
     long heapBytes() {
-        BlockIndex known = index;
-        return known == null
-                ? 0
-                : SERIES_BYTES * known.seriesCount() + BLOCK_BYTES * known.blockCount();
+        return (series == null ? 0 : series.heapBytes())
+                + (blocks == null ? 0 : blocks.heapBytes());
     }
 
     void loadUnlessBusy() {
-        if (index == null && loading.tryLock()) {
+        if (series == null && loading.tryLock()) {
             try {
                 load();
             } finally {
@@ -102,75 +114,111 @@ final class LazyIndex {
         }
     }
 
-    private BlockIndex load() {
+    private void load() {
+        if (!file.pinUnlessClosed()) {
+            throw new UncheckedIOException(new IOException(file.path() + " is closed"));
+        }
+        try {
+            loadPinned();
+        } finally {
+            file.unpin();
+        }
+    }
+
+    private void loadPinned() {
         loading.lock();
         try {
-            if (index == null && needsIndexFile()) {
-                index = fromIndexFile().orElse(null);
+            if (blocks == null) {
+                blocks = file.whileOpen(this::buildBlocks);
             }
-            if (index == null) {
-                index = fromFooter(numbering);
+            if (series == null && hasManyKeys()) {
+                series = file.whileOpen(this::pagedSeries).orElse(null);
+            }
+            if (series == null) {
+                series =
+                        file.whileOpen(
+                                () -> SeriesTable.fromFooter(file, blocks.blockCount(), numbering));
                 noteIfUnwritten();
             }
-            return index;
-        } catch (MalformedException | IllegalArgumentException | EOFException e) {
-            throw file.damaged(e.getMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException(file.path() + " cannot be read", e);
         } finally {
             loading.unlock();
         }
     }
 
-    private BlockIndex fromFooter(SeriesNumbering numbers) throws IOException {
-        return new BlockIndex(
-                file.section(Sections.SERIES),
-                file.section(Sections.INDEX),
-                file.blocksEnd(),
-                numbers);
+    /** Its side file is written at once: a query may ask for the tables of a year in a moment. */
+    private BlockTable buildBlocks() throws IOException {
+        if (hasManyBlocks() && file.observer().allowsSideFile(file.rawBytes(Sections.INDEX))) {
+            try {
+                BlockTable.writeBeside(file);
+                Optional<BlockTable> paged = pagedBlocks();
+                if (paged.isPresent()) {
+                    return paged.get();
+                }
+            } catch (IOException e) {
+                LOG.info("The index of {} stays in the heap: {}", file.path(), e.getMessage());
+            }
+        }
+        return BlockTable.fromFooter(file);
     }
 
-    private Optional<BlockIndex> fromIndexFile() {
-        String from = IndexFile.path(file.path());
-        try {
-            return Optional.ofNullable(
-                    IndexFile.read(file.directory(), from, file.identity(), numbering, shapes));
-        } catch (NoSuchFileException | FileNotFoundException e) {
-            // An older release wrote the file, or another node, or nobody had the time.
-            return Optional.empty();
-        } catch (IOException | MalformedException | IllegalArgumentException e) {
-            LOG.info("{} is written anew: {}", from, e.getMessage());
+    private Optional<BlockTable> pagedBlocks() {
+        return openBeside(BlockTable.FILE).map(pages -> BlockTable.paged(file, pages));
+    }
+
+    private Optional<SeriesTable> pagedSeries() throws IOException {
+        Optional<PageFile> pages = openBeside(SeriesTable.FILE);
+        if (pages.isEmpty()) {
             return Optional.empty();
         }
+        Optional<SeriesTable> table = SeriesTable.paged(file, pages.get(), numbering);
+        if (table.isEmpty()) {
+            sideFiles.remove(pages.get());
+            pages.get().close();
+        }
+        return table;
     }
 
-    private boolean needsIndexFile() {
+    private Optional<PageFile> openBeside(PageFile.Kind kind) {
+        Optional<PageFile> pages = PageFile.open(file, kind);
+        pages.ifPresent(sideFiles::add);
+        return pages;
+    }
+
+    private boolean hasManyKeys() {
         return file.rawBytes(Sections.SERIES) > UNINDEXED_BYTES_MAX;
     }
 
-    /** No index file stands beside the file: its observer is notified if one should. */
+    private boolean hasManyBlocks() {
+        return file.rawBytes(Sections.INDEX) > RESIDENT_BYTES_MAX;
+    }
+
+    /** The table of series has no side file: the observer is notified if it should. */
     void noteIfUnwritten() {
-        if (needsIndexFile()) {
-            file.noteUnindexed();
+        if (hasManyKeys()) {
+            file.observer().unindexed(file);
         }
     }
 
-    /** Writes the index file, unless the numbers cannot be stored. */
+    /** Moves the table of series into its side file, unless the numbers cannot be stored. */
     void write(SeriesNumbering numbers) throws IOException {
         long meaning = numbers.store(ids());
         if (meaning != 0) {
-            BlockIndex blocks = get();
-            IndexFile.write(
-                    file.directory(),
-                    IndexFile.path(file.path()),
-                    file.identity(),
-                    meaning,
-                    blocks,
-                    file.read(
-                            Sections.STATISTICS,
-                            section ->
-                                    BlockStatistics.starts(
-                                            blocks, 0, blocks.blockCount(), section)));
+            series().writeBeside(file, meaning);
+            Optional<PageFile> pages = openBeside(SeriesTable.FILE);
+            if (pages.isPresent()) {
+                pages.get().takeHead();
+                series.moveTo(file, pages.get(), numbers);
+            }
         }
+    }
+
+    /** Takes its pages out of the cache. */
+    void evict() {
+        sideFiles.forEach(PageFile::evict);
+    }
+
+    @Override
+    public void close() {
+        sideFiles.forEach(PageFile::close);
     }
 }

@@ -2,24 +2,19 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.points.codec.MalformedException;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Many whole numbers in little heap. Each stretch of them lies along a line: of each number only
- * how far it lies above that is kept, in as few bits as the stretch needs. Readable by any thread
- * once all are added.
+ * Many whole numbers in little heap, as {@link Stretch}es. Readable by any thread once all are
+ * added.
  */
 final class PackedList {
-    private static final int STRETCH_BITS = 10;
-    private static final int STRETCH = 1 << STRETCH_BITS;
+    private static final int STRETCH_BITS = Stretch.LENGTH_BITS;
+    private static final int STRETCH = Stretch.LENGTH;
 
     /** Parts are written together once they have so many. */
     private static final int RECORD_BYTES = 1 << 18;
-
-    /** Times are mostly whole seconds or milliseconds. */
-    private static final long[] UNITS = {1_000_000_000, 1_000_000, 1_000, 1};
 
     private Stretch[] stretches;
     private long[] open; // the stretch that is not full
@@ -31,103 +26,6 @@ final class PackedList {
     PackedList(int expected) {
         stretches = new Stretch[(expected >>> STRETCH_BITS) + 1];
         open = new long[Math.min(STRETCH, expected + 1)];
-    }
-
-    /**
-     * @param least where the line begins
-     * @param step how far it rises with each number
-     * @param unit of what is kept
-     */
-    private record Stretch(long least, long step, long unit, int width, long[] words) {
-        static Stretch of(long[] values, int count) {
-            long rise = count < 2 ? 0 : (values[count - 1] - values[0]) / (count - 1);
-            Stretch flat = along(values, count, 0);
-            return rise == 0 || flat.width == 0 ? flat : narrower(flat, along(values, count, rise));
-        }
-
-        private static Stretch narrower(Stretch one, Stretch other) {
-            return other.width < one.width ? other : one;
-        }
-
-        private static Stretch along(long[] values, int count, long step) {
-            long least = Long.MAX_VALUE;
-            long most = Long.MIN_VALUE;
-            for (int i = 0; i < count; i++) {
-                long above = values[i] - step * i;
-                least = Math.min(least, above);
-                most = Math.max(most, above);
-            }
-            long unit = unit(values, count, least, step);
-            int width = PackedBits.width(Long.divideUnsigned(most - least, unit));
-            long[] words = new long[words(count, width)];
-            for (int i = 0; i < count && width > 0; i++) {
-                long kept = Long.divideUnsigned(values[i] - step * i - least, unit);
-                long bit = (long) i * width;
-                words[(int) (bit >>> 6)] |= kept << bit;
-                if ((bit & 63) + width > 64) {
-                    words[(int) (bit >>> 6) + 1] |= kept >>> 64 - (bit & 63);
-                }
-            }
-            return new Stretch(least, step, unit, width, words);
-        }
-
-        private static long unit(long[] values, int count, long least, long step) {
-            for (long unit : UNITS) {
-                int i = 0;
-                while (i < count
-                        && Long.remainderUnsigned(values[i] - step * i - least, unit) == 0) {
-                    i++;
-                }
-                if (i == count) {
-                    return unit;
-                }
-            }
-            return 1;
-        }
-
-        void write(ByteWriter out) {
-            out.writeZigzag(least);
-            out.writeZigzag(step);
-            out.writeUnsigned(unit);
-            out.writeByte(width);
-            for (long word : words) {
-                out.writeLong(word);
-            }
-        }
-
-        static Stretch read(ByteReader in, int count) {
-            long least = in.readZigzag();
-            long step = in.readZigzag();
-            long unit = in.readUnsigned();
-            int width = in.readByte();
-            if (width > Long.SIZE) {
-                throw new MalformedException("numbers of " + width + " bits");
-            }
-            long[] words = new long[words(count, width)];
-            for (int i = 0; i < words.length; i++) {
-                words[i] = in.readLong();
-            }
-            return new Stretch(least, step, unit, width, words);
-        }
-
-        private static int words(int count, int width) {
-            return (int) (((long) count * width + 63) >>> 6);
-        }
-
-        long get(int at) {
-            long line = least + step * at;
-            if (width == 0) {
-                return line;
-            }
-            long bit = (long) at * width;
-            int word = (int) (bit >>> 6);
-            int shift = (int) bit & 63;
-            long kept = words[word] >>> shift;
-            if (shift + width > 64) {
-                kept |= words[word + 1] << 64 - shift;
-            }
-            return line + unit * (kept & -1L >>> 64 - width);
-        }
     }
 
     void add(long value) {

@@ -1,6 +1,7 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,6 +26,7 @@ public final class SeriesBlocks {
 
     private final List<BlockFile> files;
     private final SeriesFinder[] finders;
+    private final List<BlockCursor> cursors;
     private final List<Block> blocks = new ArrayList<>();
     private final BitSet changed = new BitSet();
 
@@ -40,6 +42,7 @@ public final class SeriesBlocks {
 
     public SeriesBlocks(List<BlockFile> files) {
         this.files = files;
+        this.cursors = Each.map(files, BlockCursor::new);
         this.finders = files.stream().map(BlockFile::finder).toArray(SeriesFinder[]::new);
     }
 
@@ -52,10 +55,7 @@ public final class SeriesBlocks {
     public void find(int id, List<Delete> deletes, BitSet changedFiles) {
         blocks.clear();
         for (int file = 0; file < finders.length; file++) {
-            int place = finders[file].place(id);
-            if (place >= 0) {
-                addBlocks(file, place);
-            }
+            addBlocks(file, finders[file].place(id));
         }
         blocks.sort(BY_TIME);
         changed.clear();
@@ -65,9 +65,8 @@ public final class SeriesBlocks {
     }
 
     private void addBlocks(int position, int place) {
-        BlockFile file = files.get(position);
-        int end = file.firstBlockAt(place + 1);
-        for (int block = file.firstBlockAt(place); block < end; block++) {
+        BlockCursor file = cursors.get(position).select(place, Long.MIN_VALUE, Long.MAX_VALUE);
+        for (int block = file.first(); block < file.end(); block++) {
             blocks.add(
                     new Block(
                             position,

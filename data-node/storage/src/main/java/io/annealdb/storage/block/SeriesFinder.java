@@ -13,7 +13,7 @@ public final class SeriesFinder {
     private static final int NEAR = 1 << 16;
     private static final int NONE = -1;
 
-    private final BlockIndex index;
+    private final SeriesTable index;
     private int lastFound;
     private long lastNumber;
 
@@ -27,7 +27,7 @@ public final class SeriesFinder {
     private int nextPlace;
     private int nextNumber;
 
-    SeriesFinder(BlockIndex index) {
+    SeriesFinder(SeriesTable index) {
         this.index = index;
         this.lastNumber = index.firstId();
     }

@@ -1,5 +1,7 @@
 package io.annealdb.storage.block;
 
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.log.RecordFile;
@@ -8,9 +10,26 @@ import java.util.List;
 
 /** The files beside a block file, which say nothing that it does not: they go when it goes. */
 public final class SideFiles {
-    private static final List<String> SUFFIXES = List.of(IndexFile.SUFFIX, SubcellFile.SUFFIX);
+    private static final List<String> SUFFIXES =
+            List.of(SeriesTable.FILE.suffix(), BlockTable.FILE.suffix(), SubcellFile.SUFFIX);
 
     private SideFiles() {}
+
+    /**
+     * What tells a block file from all others.
+     *
+     * @param crc of the places of its sections, which have the checksum of each
+     */
+    record Identity(long bytes, int crc) {
+        void write(ByteWriter out) {
+            out.writeLong(bytes);
+            out.writeInt(crc);
+        }
+
+        static Identity read(ByteReader in) {
+            return new Identity(in.readLong(), in.readInt());
+        }
+    }
 
     /** Whether a name is that of such a file. */
     public static boolean is(String name) {

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@link FileSubcells} on disk, beside their block file. Like its {@link IndexFile} it says nothing
+ * {@link FileSubcells} on disk, beside their block file. Like a {@link PageFile} it says nothing
  * that the block file does not, and nobody fsyncs it: one that is gone, cut short or of another
  * file is made anew.
  *
@@ -65,7 +65,7 @@ final class SubcellFile {
     }
 
     static void write(
-            Directory directory, String path, IndexFile.Identity of, FileSubcells subcells)
+            Directory directory, String path, SideFiles.Identity of, FileSubcells subcells)
             throws IOException {
         SideFiles.write(
                 directory,
@@ -116,7 +116,7 @@ final class SubcellFile {
      * @throws IOException if there is none, or a later version wrote it
      * @throws MalformedException if it is not whole, or of another block file
      */
-    static FileSubcells read(Directory directory, String path, IndexFile.Identity of)
+    static FileSubcells read(Directory directory, String path, SideFiles.Identity of)
             throws IOException {
         Reader reader = new Reader(of);
         RecordScan scan = RecordScan.scanUpToDamage(directory, path, FORMAT, reader::take);
@@ -127,7 +127,7 @@ final class SubcellFile {
     }
 
     private static final class Reader {
-        private final IndexFile.Identity of;
+        private final SideFiles.Identity of;
         private PackedList prefixes; // null before the head
         private int prefixBits;
         private int part;
@@ -135,7 +135,7 @@ final class SubcellFile {
         private long windowsLeft;
         private int next; // subcell of the first of these
 
-        Reader(IndexFile.Identity of) {
+        Reader(SideFiles.Identity of) {
             this.of = of;
         }
 
@@ -150,7 +150,7 @@ final class SubcellFile {
         }
 
         private void head(ByteReader in) {
-            if (!IndexFile.Identity.read(in).equals(of)) {
+            if (!SideFiles.Identity.read(in).equals(of)) {
                 throw new MalformedException("it is of another block file");
             }
             prefixes = PackedList.ofParts(in.readCount(Integer.MAX_VALUE - 1, "series"));

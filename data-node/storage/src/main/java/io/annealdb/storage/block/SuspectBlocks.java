@@ -25,6 +25,7 @@ public final class SuspectBlocks {
         if (cells.isEmpty()) {
             return suspect;
         }
+        BlockCursor index = new BlockCursor(file);
         ItemHash hash = new ItemHash(geometry.key());
         SeriesCursor series = file.read(Sections.SERIES, SeriesCursor::new);
         for (int block = 0; series.next(); ) {
@@ -32,8 +33,8 @@ public final class SuspectBlocks {
             for (int end = block + series.blocks(); block < end; block++) {
                 IntStream windows =
                         IntStream.rangeClosed(
-                                geometry.window(file.minTime(block)),
-                                geometry.window(file.maxTime(block)));
+                                geometry.window(index.minTime(block)),
+                                geometry.window(index.maxTime(block)));
                 suspect.set(block, windows.anyMatch(window -> cells.contains(window, bucket)));
             }
         }

@@ -13,6 +13,7 @@ final class Advice {
                             + " --wait` brings what is lost from the other owners; without one,"
                             + " restore a backup.";
             case BLOCK_INDEX,
+                    BLOCK_OFFSETS,
                     SUBCELLS,
                     SERIES_LOG,
                     SERIES_FILE,

@@ -19,6 +19,7 @@ enum FileKind {
     FOLDER_ID("ANID", "id of the folder", Frame.WHOLE),
     SERIES_FILE("ANSF", "series file", Frame.SERIES),
     BLOCK_INDEX("ANBI", "index of a block file", Frame.RECORDS),
+    BLOCK_OFFSETS("ANBO", "offsets of a block file", Frame.RECORDS),
     SUBCELLS("ANBC", "sums beside a block file", Frame.RECORDS),
     SERIES_FILES("ANSN", "list of series files", Frame.WHOLE),
     SERIES_MAP("", "series map", Frame.FOREIGN),
@@ -73,6 +74,9 @@ enum FileKind {
         }
         if (name.endsWith(".index")) {
             return Optional.of(BLOCK_INDEX);
+        }
+        if (name.endsWith(".offsets")) {
+            return Optional.of(BLOCK_OFFSETS);
         }
         if (name.endsWith(".subcells")) {
             return Optional.of(SUBCELLS);

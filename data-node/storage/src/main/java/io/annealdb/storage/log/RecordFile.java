@@ -141,7 +141,7 @@ public final class RecordFile implements Closeable {
         return found;
     }
 
-    static byte[] header(LogFormat format, long previous) {
+    public static byte[] header(LogFormat format, long previous) {
         ByteWriter out = new ByteWriter(HEADER_BYTES);
         byte[] magic = format.magicBytes();
         out.writeBytes(magic, 0, magic.length);

@@ -309,6 +309,11 @@ public final class ShardOpening {
         public void unindexed(BlockFile file) {
             delegate().unindexed(file);
         }
+
+        @Override
+        public boolean allowsSideFile(long bytes) {
+            return shard != null && delegate().allowsSideFile(bytes);
+        }
     }
 
     private void settleHealth(ShardState shard) throws IOException {

@@ -113,7 +113,10 @@ class BlockFileTest {
         DigestGrid grid = file.digest();
         assertThat(grid.total()).isEqualTo(source.model.root().content());
         SeriesSummary.Column[] statistics =
-                file.statistics().cursor().around(1).of(1, new int[] {1, -1, 0});
+                file.statistics()
+                        .cursor()
+                        .around(1)
+                        .of(new BlockCursor(file), 1, new int[] {1, -1, 0});
         assertThat(statistics[1]).isNull();
         assertThat(statistics[2])
                 .isEqualTo(

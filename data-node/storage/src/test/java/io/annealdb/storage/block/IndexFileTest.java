@@ -6,10 +6,11 @@ import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.log.LogFormat;
+import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class IndexFileTest {
         fixture.store(rows.build());
         fixture.shard.flush();
         path = fixture.blockFiles().get(0);
-        index = IndexFile.path(path);
+        index = SideFiles.path(path, SeriesTable.FILE.suffix());
     }
 
     private static SeriesKey key(int number) {
@@ -86,6 +87,11 @@ class IndexFileTest {
     }
 
     private void assertRead(long meaning, boolean lookedUp) throws IOException {
+        read(meaning);
+        assertThat(unindexed).isEqualTo(lookUps).isEqualTo(lookedUp ? 1 : 0);
+    }
+
+    private void read(long meaning) throws IOException {
         lookUps = 0;
         unindexed = 0;
         BlockFile file = BlockFile.openStored(fixture.disk, path, observer, numbering(meaning));
@@ -93,14 +99,14 @@ class IndexFileTest {
         for (int place = 0; place < SERIES; place++) {
             int number = 7 * ('A' + place);
             assertThat(file.place(number)).isEqualTo(place);
-            assertThat(file.firstBlock(number)).isEqualTo(place);
-            assertThat(file.minTime(place)).isEqualTo(place);
+            assertThat(file.blocksOf(number).first()).isEqualTo(place);
+            assertThat(file.blocksOf(number).oldest()).isEqualTo(place);
             BlockStatistics piece = file.statistics().cursor().around(place);
-            assertThat(piece.of(place, new int[] {0})[0].sum()).isEqualTo(place);
+            assertThat(piece.of(new BlockCursor(file), place, new int[] {0})[0].sum())
+                    .isEqualTo(place);
         }
-        assertThat(lookUps).isEqualTo(lookedUp ? 1 : 0);
-        assertThat(unindexed).isEqualTo(lookUps);
-        if (lookedUp) {
+
+        if (unindexed > 0) {
             file.writeIndex(numbering(meaning));
         }
         file.retire(() -> {});
@@ -116,12 +122,26 @@ class IndexFileTest {
         assertRead(6, true);
     }
 
-    /** Other bytes need another version: after the first record, which names the block file. */
+    /** Other bytes need another version. */
     @Test
     void theFormatStays() throws IOException {
         assertRead(5, true);
+        assertThat(Sections.crc(fixture.disk.contentOf(index))).isEqualTo(-1276333889);
+    }
+
+    @Test
+    void anEarlierVersionIsReplaced() throws IOException {
+        assertRead(5, true);
         byte[] bytes = fixture.disk.contentOf(index);
-        assertThat(Sections.crc(Arrays.copyOfRange(bytes, 52, bytes.length))).isEqualTo(778185132);
+        System.arraycopy(
+                RecordFile.header(new LogFormat("ANBI", 1), 0),
+                0,
+                bytes,
+                0,
+                RecordFile.HEADER_BYTES);
+        fixture.disk.overwrite(index, bytes);
+        assertRead(5, true);
+        assertRead(5, false);
     }
 
     /** Nobody forces it to disk. */
@@ -131,9 +151,16 @@ class IndexFileTest {
         assertRead(5, true);
         long size = fixture.disk.sizeOf(index);
         fixture.disk.flipBit(index, (long) (at * size) * 8);
-        assertRead(5, true);
+        assertRebuilt();
         fixture.disk.cut(index, (long) (at * size));
         assertRead(5, true);
+        assertRead(5, false);
+    }
+
+    /** A bad page is found when it is read, and the file is written at the next opening. */
+    private void assertRebuilt() throws IOException {
+        read(5);
+        read(5);
         assertRead(5, false);
     }
 

@@ -75,7 +75,7 @@ class StatisticsPiecesTest {
         FileStatistics statistics;
         try (Directory.ReadFile stored = fixture.disk.open(path)) {
             StatisticsPieces pieces = StatisticsPieces.read(stored, section());
-            statistics = new FileStatistics(file, file.index(), pieces, new SectionCache(300_000));
+            statistics = new FileStatistics(file, pieces, new SectionCache(300_000));
         }
         List<WeakReference<BlockStatistics>> read = new ArrayList<>();
         for (int block = 0; block < FLOATS; block += FLOATS / 3) {

@@ -99,9 +99,13 @@ class WideRowsTest {
         fixture.store(rows("next", 1, 25, 0, field -> true));
         fixture.shard.flush();
         BlockFile file = onlyFile(fixture);
-        assertThat(IntStream.range(0, file.blockCount()).mapToObj(file::shape).distinct().count())
+        assertThat(
+                        IntStream.range(0, file.blockCount())
+                                .mapToObj(new BlockCursor(file)::shape)
+                                .distinct()
+                                .count())
                 .isLessThanOrEqualTo(1_025 + 24 + 1);
-        assertThat(file.shape(file.blockCount() - 1).size())
+        assertThat(new BlockCursor(file).shape(file.blockCount() - 1).size())
                 .as("another measurement")
                 .isEqualTo(25);
         ShardReads.assertHoldsValues(fixture.shard, fixture.model);
@@ -115,7 +119,7 @@ class WideRowsTest {
         fixture.store(rows("c", 70, 2, 0, field -> true));
         fixture.shard.flush();
         BlockFile file = onlyFile(fixture);
-        assertThat(IntStream.range(0, file.blockCount()).map(file::rows))
+        assertThat(IntStream.range(0, file.blockCount()).map(new BlockCursor(file)::rows))
                 .containsExactly(70, 64, 6, 70);
         assertThat(file.summary().values()).isEqualTo(70 * (2 + 8_192 + 2));
         try (ShardView view = fixture.shard.view()) {

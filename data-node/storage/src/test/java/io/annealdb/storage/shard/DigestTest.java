@@ -217,6 +217,23 @@ class DigestTest {
         assertThat(fixture.shard.blocksRead()).isLessThan(100);
     }
 
+    @Test
+    void deletedSeriesInEveryCellHaveNoOthersRead() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        fixture.shard.store(hosts(2_000, 1, 0, 1));
+        fixture.shard.flush();
+        fixture.shard.store(hosts(2_000, 2, 2));
+        fixture.shard.root();
+        dropHosts(fixture.shard, 3, 0, 200);
+        fixture.shard.flush();
+        ShardRoot root = fixture.shard.root();
+        assertThat(root.content().values()).isEqualTo(3 * 1_800);
+        assertThat(fixture.shard.blocksRead()).isEqualTo(2 * 200);
+        fixture.restart();
+        assertThat(fixture.shard.root()).isEqualTo(root);
+        assertThat(fixture.shard.blocksRead()).isEqualTo(2 * 200);
+    }
+
     private static Rows hosts(int count, long hlc, long... times) {
         Rows.Builder rows = Rows.builder();
         for (int host = 0; host < count; host++) {

@@ -1,7 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
@@ -69,10 +69,7 @@ final class BlockEdges {
     private long newestInFiles() {
         long newest = Long.MIN_VALUE;
         for (int each = 0; each < snapshot.files().size(); each++) {
-            BlockFile blocks = snapshot.files().get(each).file();
-            for (int block = places.firstBlock(each); block < places.endBlock(each); block++) {
-                newest = Math.max(newest, blocks.maxTime(block));
-            }
+            newest = Math.max(newest, places.allBlocks(each).newest());
         }
         return newest;
     }
@@ -115,13 +112,11 @@ final class BlockEdges {
         int edge = -1;
         long key = Long.MAX_VALUE; // ascends in the order of the scan
         for (int each = 0; each < snapshot.files().size(); each++) {
-            BlockFile blocks = snapshot.files().get(each).file();
-            int end = places.endBlock(each);
-            for (int block = places.firstBlock(each); block < end; block++) {
+            BlockCursor blocks =
+                    places.blocks(each, wanted.from(), wanted.to()).keepEdge(wanted.ascending());
+            for (int block = blocks.first(); block < blocks.end(); block++) {
                 long own = key(blocks.minTime(block), blocks.maxTime(block));
-                boolean within =
-                        blocks.minTime(block) <= wanted.to()
-                                && wanted.from() <= blocks.maxTime(block);
+                boolean within = blocks.overlaps(block, wanted.from(), wanted.to());
                 if (within && own == key) {
                     edge = -1; // both have a row of that time
                 } else if (within && own < key) {
@@ -131,7 +126,7 @@ final class BlockEdges {
                 }
             }
         }
-        return edge < 0 || !stands(series, file.file(), edge, key)
+        return edge < 0 || !stands(series, file.index(), edge, key)
                 ? null
                 : row(series, lanes, file, edge);
     }
@@ -143,7 +138,7 @@ final class BlockEdges {
     /**
      * Whether the edge of a block lies in the scan's range, and nothing cached or deleted meets it.
      */
-    private boolean stands(Candidate series, BlockFile file, int block, long key) {
+    private boolean stands(Candidate series, BlockCursor file, int block, long key) {
         if (key < key(wanted.from(), wanted.to())) {
             return false;
         }
@@ -158,7 +153,7 @@ final class BlockEdges {
     }
 
     private SeriesColumns row(Candidate series, ScanLanes lanes, BlockReader blocks, int block) {
-        BlockFile file = blocks.file();
+        BlockCursor file = blocks.index();
         Feed feed = columns.of(lanes.lanes, file.shape(block));
         int[] fed = feed.byLane();
         if (feed.isEmpty() || !blocks.edge(block, fed, wanted.ascending(), valuesOf(lanes))) {

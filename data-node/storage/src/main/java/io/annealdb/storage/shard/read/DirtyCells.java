@@ -4,6 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.index.SeriesIndex;
@@ -89,10 +90,8 @@ final class DirtyCells {
     private void markOverlaps(Snapshot snapshot, SeriesKey key, int id, SharedSums sums) {
         List<Stretch> stretches = new ArrayList<>();
         for (int file = 0; file < snapshot.files().size(); file++) {
-            BlockFile blocks = snapshot.files().get(file).file();
-            int first = blocks.firstBlock(id);
-            int end = first < 0 ? first : blocks.endBlock(id);
-            for (int block = first; block < end; block++) {
+            BlockCursor blocks = snapshot.files().get(file).file().blocksOf(id);
+            for (int block = blocks.first(); block < blocks.end(); block++) {
                 stretches.add(new Stretch(blocks.minTime(block), blocks.maxTime(block), file));
             }
         }
@@ -149,10 +148,10 @@ final class DirtyCells {
 
     private void markHidden(BlockFile file, Delete delete, SeriesKey key, int id) {
         int bucket = -1;
-        int end = file.endBlock(id);
-        for (int block = file.firstBlock(id); block < end; block++) {
-            long from = Math.max(delete.minTime(), file.minTime(block));
-            long to = Math.min(delete.maxTime(), file.maxTime(block));
+        BlockCursor blocks = file.blocksOf(id, delete.minTime(), delete.maxTime());
+        for (int block = blocks.first(); block < blocks.end(); block++) {
+            long from = Math.max(delete.minTime(), blocks.minTime(block));
+            long to = Math.min(delete.maxTime(), blocks.maxTime(block));
             if (from <= to) {
                 bucket = bucket < 0 ? bucketOf(key) : bucket;
                 mark(bucket, from, to);

@@ -1,7 +1,11 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.annealdb.points.Delete;
 import io.annealdb.points.DeleteIndex;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
@@ -12,7 +16,6 @@ import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What new deletes take out of a shard's sums: the series that they reach, summed under all
@@ -41,20 +44,27 @@ final class HiddenSums {
         this.ofCaches = new SeriesReader(snapshot.withoutFiles());
     }
 
-    /** From the first to the last time that new deletes reach in a series; empty if none does. */
-    Optional<SeriesReader.Wanted> reach(SeriesKey key) {
-        long from = Long.MAX_VALUE;
-        long to = Long.MIN_VALUE;
-        for (Delete delete : added.of(key)) {
-            from = Math.min(from, delete.minTime());
-            to = Math.max(to, delete.maxTime());
+    /** The disjoint ranges of time that new deletes reach in a series. */
+    List<SeriesReader.Wanted> reach(SeriesKey key) {
+        List<Delete> deletes = added.of(key);
+        if (deletes.isEmpty()) {
+            return List.of();
         }
-        return from > to ? Optional.empty() : Optional.of(SeriesReader.Wanted.versions(from, to));
+        RangeSet<Long> times = TreeRangeSet.create();
+        for (Delete delete : deletes) {
+            if (delete.minTime() <= delete.maxTime()) {
+                times.add(Range.closed(delete.minTime(), delete.maxTime()));
+            }
+        }
+        return Each.map(
+                times.asRanges(),
+                range ->
+                        SeriesReader.Wanted.versions(range.lowerEndpoint(), range.upperEndpoint()));
     }
 
     /** Sums what the files have of a series, as if the caches had nothing. */
     void addFiles(SeriesKey key, int id) {
-        reach(key).ifPresent(reach -> add(ofFiles, new Candidate(key, id), List.of(), reach));
+        reach(key).forEach(reach -> add(ofFiles, new Candidate(key, id), List.of(), reach));
     }
 
     /** Sums rows of caches, at whose times the files have nothing. */

@@ -17,6 +17,7 @@ import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.ShardView;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
@@ -134,7 +135,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     private boolean inFile(Candidate series) {
-        return snapshot.files().stream().anyMatch(file -> file.file().firstBlock(series.id()) >= 0);
+        return snapshot.files().stream().anyMatch(file -> file.file().ids().contains(series.id()));
     }
 
     private boolean inCache(Candidate series) {
@@ -251,12 +252,11 @@ public final class LocalView extends IndexedNames implements ShardView {
     private static ScanCost inFile(BlockFile file, int id, long minTime, long maxTime) {
         long blocks = 0;
         long bytes = 0;
-        int first = file.firstBlock(id);
-        int end = first < 0 ? first : file.endBlock(id);
-        for (int block = first; block < end; block++) {
-            if (file.minTime(block) <= maxTime && file.maxTime(block) >= minTime) {
+        BlockCursor found = file.blocksOf(id, minTime, maxTime);
+        for (int block = found.first(); block < found.end(); block++) {
+            if (found.overlaps(block, minTime, maxTime)) {
                 blocks++;
-                bytes += file.bytes(block);
+                bytes += found.bytes(block);
             }
         }
         return new ScanCost(0, 0, 0, blocks, bytes);

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -76,13 +77,9 @@ final class OverlappingSeries {
 
     /** False if the file has nothing of the series. */
     private boolean readTimes(int file, int into) {
-        first[into] = Long.MAX_VALUE;
-        last[into] = Long.MIN_VALUE;
-        int end = places.endBlock(file);
-        for (int block = places.firstBlock(file); block < end; block++) {
-            first[into] = Math.min(first[into], files[file].minTime(block));
-            last[into] = Math.max(last[into], files[file].maxTime(block));
-        }
-        return end > 0;
+        BlockCursor blocks = places.allBlocks(file);
+        first[into] = blocks.oldest();
+        last[into] = blocks.newest();
+        return blocks.first() < blocks.end();
     }
 }

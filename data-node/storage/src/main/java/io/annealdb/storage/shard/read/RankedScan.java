@@ -5,7 +5,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.TagFinder;
 import io.annealdb.storage.ShardView;
-import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
@@ -149,9 +149,9 @@ final class RankedScan {
         long max = Long.MIN_VALUE;
         places.find(series.id());
         for (int file = 0; file < snapshot.files().size(); file++) {
-            BlockFile blocks = snapshot.files().get(file).file();
-            int end = places.endBlock(file);
-            for (int block = places.firstBlock(file); block < end; block++) {
+            BlockCursor blocks =
+                    places.blocks(file, scan.minTime(), scan.maxTime()).keepEdge(scan.ascending());
+            for (int block = blocks.first(); block < blocks.end(); block++) {
                 if (overlaps(blocks.minTime(block), blocks.maxTime(block))) {
                     min = Math.min(min, blocks.minTime(block));
                     max = Math.max(max, blocks.maxTime(block));

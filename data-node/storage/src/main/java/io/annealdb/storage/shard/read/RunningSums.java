@@ -139,6 +139,12 @@ final class RunningSums {
 
     /** The same without the dirty cells, which any later snapshot can give. */
     PendingReads takePendingDeletes(Snapshot snapshot) {
+        int appliedToAll =
+                snapshot.files().stream()
+                        .mapToInt(file -> file.entry().deletesApplied())
+                        .min()
+                        .orElse(0);
+        deletesInFiles = Math.max(deletesInFiles, appliedToAll);
         RoaringBitmap deleted = DeletedSeries.of(snapshot, deletesInFiles, index);
         if (!deleted.isEmpty()
                 && deleted.getLongCardinality()
@@ -318,11 +324,8 @@ final class RunningSums {
         }
         for (ShardFile file : snapshot.files()) {
             BlockFile blocks = file.file();
-            boolean apart = blocks.summary().maxTime() < series.minTime();
-            int place = apart ? -1 : blocks.place(series.id());
-            int end = place < 0 ? 0 : blocks.firstBlockAt(place + 1);
-            for (int block = place < 0 ? 0 : blocks.firstBlockAt(place); block < end; block++) {
-                newest = Math.max(newest, blocks.maxTime(block));
+            if (blocks.summary().maxTime() >= series.minTime()) {
+                newest = Math.max(newest, blocks.blocksOf(series.id()).newest());
             }
         }
         return newest;
@@ -337,10 +340,12 @@ final class RunningSums {
                 part.cache()
                         .forEachSeries(
                                 series -> {
-                                    Optional<SeriesReader.Wanted> reach =
-                                            hidden.reach(series.key());
-                                    if (reach.isPresent() && done.checkedAdd(series.id())) {
-                                        applyDeletes(snapshot, series, reach.get(), hidden);
+                                    List<SeriesReader.Wanted> reach = hidden.reach(series.key());
+                                    if (!reach.isEmpty() && done.checkedAdd(series.id())) {
+                                        reach.forEach(
+                                                times ->
+                                                        applyDeletes(
+                                                                snapshot, series, times, hidden));
                                     }
                                 });
             }

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Lists;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.block.SeriesFinder;
@@ -75,8 +76,8 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         RoaringBitmap found = new RoaringBitmap();
         BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
         for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
-            int end = file.firstBlockAt(place + 1);
-            for (int block = file.firstBlockAt(place); block < end; block++) {
+            BlockCursor blocks = reader.index().select(place, minTime, maxTime);
+            for (int block = blocks.first(); block < blocks.end(); block++) {
                 if (reader.hasRowBetween(block, minTime, maxTime)) {
                     found.add(file.idAt(place));
                     break;

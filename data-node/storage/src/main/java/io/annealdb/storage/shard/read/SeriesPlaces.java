@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -16,13 +17,16 @@ final class SeriesPlaces {
 
     private final BlockFile[] files;
     private final int[] places;
+    private final BlockCursor[] cursors;
     private SeriesFinder[] finders; // null until a series is looked for
     private int current = -1;
 
     SeriesPlaces(Snapshot snapshot) {
         this.files = new BlockFile[snapshot.files().size()];
+        this.cursors = new BlockCursor[files.length];
         for (int file = 0; file < files.length; file++) {
             files[file] = snapshot.files().get(file).file();
+            cursors[file] = new BlockCursor(files[file]);
         }
         this.places = new int[files.length];
     }
@@ -71,13 +75,15 @@ final class SeriesPlaces {
         current = id;
     }
 
-    /** The first block in a file of the series that was looked for last. */
-    int firstBlock(int file) {
-        return places[file] < 0 ? 0 : files[file].firstBlockAt(places[file]);
+    /**
+     * As {@link BlockCursor#select}, of the series that was looked for last; valid until the next
+     * call.
+     */
+    BlockCursor blocks(int file, long from, long to) {
+        return cursors[file].select(places[file], from, to);
     }
 
-    /** After its last block there; as {@link #firstBlock} if it has none. */
-    int endBlock(int file) {
-        return places[file] < 0 ? 0 : files[file].firstBlockAt(places[file] + 1);
+    BlockCursor allBlocks(int file) {
+        return blocks(file, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 }

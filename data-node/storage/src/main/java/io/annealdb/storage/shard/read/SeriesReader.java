@@ -4,7 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.ShardView;
-import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
@@ -118,8 +118,8 @@ public final class SeriesReader {
         Set<Shape> shapes = new LinkedHashSet<>();
         places.find(id);
         for (int file = 0; file < files.length; file++) {
-            BlockFile blocks = files[file].file();
-            for (int block = places.firstBlock(file); block < places.endBlock(file); block++) {
+            BlockCursor blocks = places.blocks(file, wanted.from(), wanted.to());
+            for (int block = blocks.first(); block < blocks.end(); block++) {
                 if (within(blocks, block, wanted)) {
                     shapes.add(blocks.shape(block));
                 }
@@ -153,9 +153,9 @@ public final class SeriesReader {
         int only = -1;
         places.find(id);
         for (int file = 0; file < files.length; file++) {
-            int end = places.endBlock(file);
-            for (int block = places.firstBlock(file); block < end; block++) {
-                if (within(files[file].file(), block, wanted)) {
+            BlockCursor blocks = places.blocks(file, wanted.from(), wanted.to());
+            for (int block = blocks.first(); block < blocks.end(); block++) {
+                if (within(blocks, block, wanted)) {
                     if (holder != null) {
                         return null;
                     }
@@ -165,13 +165,13 @@ public final class SeriesReader {
             }
         }
         if (holder == null
-                || holder.file().minTime(only) < wanted.from()
-                || holder.file().maxTime(only) > wanted.to()
+                || holder.index().minTime(only) < wanted.from()
+                || holder.index().maxTime(only) > wanted.to()
                 || mayBeCached(id, wanted)
                 || !snapshot.deletesFor(key, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
-        Feed fed = columns.of(lanes, holder.file().shape(only));
+        Feed fed = columns.of(lanes, holder.index().shape(only));
         return fed.isEmpty() ? null : holder.run(only, fed);
     }
 
@@ -204,10 +204,10 @@ public final class SeriesReader {
 
     private void addBlocks(int file, Shape.Column[] lanes, Wanted wanted, List<Run> runs) {
         BlockReader reader = files[file];
-        int end = places.endBlock(file);
-        for (int block = places.firstBlock(file); block < end; block++) {
-            if (within(reader.file(), block, wanted)) {
-                Feed fed = columns.of(lanes, reader.file().shape(block));
+        BlockCursor blocks = places.blocks(file, wanted.from(), wanted.to());
+        for (int block = blocks.first(); block < blocks.end(); block++) {
+            if (within(blocks, block, wanted)) {
+                Feed fed = columns.of(lanes, blocks.shape(block));
                 if (!fed.isEmpty()) {
                     runs.add(reader.run(block, fed));
                 }
@@ -215,10 +215,8 @@ public final class SeriesReader {
         }
     }
 
-    private boolean within(BlockFile file, int block, Wanted wanted) {
-        return file.minTime(block) <= wanted.to()
-                && wanted.from() <= file.maxTime(block)
-                && !leftOut.get(block);
+    private boolean within(BlockCursor blocks, int block, Wanted wanted) {
+        return blocks.overlaps(block, wanted.from(), wanted.to()) && !leftOut.get(block);
     }
 
     private boolean mayBeCached(int id, Wanted wanted) {

@@ -125,7 +125,7 @@ public final class ShadowCheck {
         for (ShardFile file : snapshot.files()) {
             if (file.file().summary().maxStamp().compareTo(stamp) > 0
                     && file.file().summary().maxTime() >= from
-                    && file.file().firstBlock(index.idOf(key)) >= 0) {
+                    && file.file().ids().contains(index.idOf(key))) {
                 return true;
             }
         }

@@ -168,21 +168,25 @@ public final class ShardDigest {
             before = departures;
         }
         int changes = shard.contentChanges();
-        RunningSums begun;
-        PendingReads.Correction correction;
         try (Snapshot snapshot = shard.snapshot()) {
-            begun = begunFrom(snapshot);
+            RunningSums begun = begunFrom(snapshot);
             begun.add(snapshot); // a flush that has counted already lets go of its cache any time
-            correction = begun.takePendingDeletes(snapshot).read(snapshot, geometry, index);
-            begun.add(correction.grid());
-        }
-        synchronized (this) {
-            if (departures == before && changes == shard.contentChanges()) {
-                running = begun;
-                valuesRead += correction.valuesRead();
-                contentChanges = changes;
+            // From this snapshot: a merge that has left already may drop the deleted rows any time.
+            PendingReads deletes = begun.takePendingDeletes(snapshot);
+            if (install(begun, before, changes) && !deletes.isEmpty()) {
+                read(new Counted(snapshot, begun, deletes));
             }
         }
+    }
+
+    /** False if the shard's files have changed since the sums began. */
+    private synchronized boolean install(RunningSums begun, int departuresBefore, int changes) {
+        boolean current = departures == departuresBefore && changes == shard.contentChanges();
+        if (current) {
+            running = begun;
+            contentChanges = changes;
+        }
+        return current;
     }
 
     private RunningSums begunFrom(Snapshot snapshot) {

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.block.SeriesFinder;
@@ -79,15 +80,11 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     private static RoaringBitmap within(Hull hull, BlockFile file, RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
         SeriesFinder finder = file.finder();
+        BlockCursor blocks = new BlockCursor(file);
         for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
             int id = ids.next();
-            int place = finder.place(id);
-            int block = file.firstBlockAt(place);
-            int end = file.firstBlockAt(place + 1);
-            while (block < end && hull.holds(file.minTime(block), file.maxTime(block))) {
-                block++;
-            }
-            if (block == end) {
+            blocks.select(finder.place(id), Long.MIN_VALUE, Long.MAX_VALUE);
+            if (hull.holds(blocks.oldest(), blocks.newest())) {
                 found.add(id);
             }
         }

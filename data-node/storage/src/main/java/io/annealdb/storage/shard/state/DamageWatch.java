@@ -112,6 +112,16 @@ public final class DamageWatch implements BlockFile.Observer {
         services.owner().sideFiles().execute(() -> writeIndex(file));
     }
 
+    @Override
+    public boolean allowsSideFile(long bytes) {
+        try {
+            services.owner().checkRoom(bytes);
+            return !files.isClosed();
+        } catch (IOException noRoom) {
+            return false;
+        }
+    }
+
     private void writeIndex(BlockFile file) {
         try {
             services.owner().checkRoom(file.seriesCount() * INDEX_BYTES_PER_SERIES);

@@ -62,6 +62,10 @@ public final class ShardFiles implements Closeable {
         return files;
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     public long bytes() {
         return files.stream().mapToLong(file -> file.file().bytes()).sum();
     }

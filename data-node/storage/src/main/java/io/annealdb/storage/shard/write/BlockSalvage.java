@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.write;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
+import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.block.SuspectBlocks;
@@ -92,7 +93,7 @@ public final class BlockSalvage implements DamageWatch.Salvager {
                 bad.cardinality(),
                 file.blockCount(),
                 file.path(),
-                bad.stream().mapToLong(file::rows).sum());
+                bad.stream().mapToLong(new BlockCursor(file)::rows).sum());
         return written;
     }
 

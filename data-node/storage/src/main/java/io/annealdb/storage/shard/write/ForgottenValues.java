@@ -32,7 +32,7 @@ final class ForgottenValues {
         }
 
         boolean names(int id) {
-            return files.stream().anyMatch(file -> file.file().firstBlock(id) >= 0);
+            return files.stream().anyMatch(file -> file.file().ids().contains(id));
         }
     }
 

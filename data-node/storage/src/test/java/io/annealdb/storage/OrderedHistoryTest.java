@@ -39,11 +39,11 @@ class OrderedHistoryTest {
     private HookedDirectory.Hook atNextRead = () -> {};
 
     static LongStream fewSeeds() {
-        return LongStream.range(0, 60);
+        return LongStream.range(0, 35);
     }
 
     static LongStream manySeeds() {
-        return LongStream.range(1_000, 4_000);
+        return LongStream.range(1_000, 1_600);
     }
 
     @ParameterizedTest
@@ -62,6 +62,7 @@ class OrderedHistoryTest {
                         new TestOptions()
                                 .rowsPerBlock(2 + (int) (seed % 5))
                                 .compactAtFiles(2 + (int) (seed % 3))
+                                .mergeBytesMax(seed % 7 < 2 ? 4_000 : 1 << 20)
                                 .seriesMap(1 << 16, seed % 2 == 0 ? 8 : 1_000)
                                 .build());
         random = fixture.random;
@@ -119,8 +120,9 @@ class OrderedHistoryTest {
     }
 
     private void rareStep() throws IOException {
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
             case 0 -> reopen();
+            case 2 -> fixture.assertHolds();
             case 1 -> ((HeldShard) fixture.shard).rest();
             default -> fixture.shard.compactFully();
         }

@@ -2,7 +2,6 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
-import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.digest.DigestGrid;
@@ -10,17 +9,17 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
-import io.annealdb.storage.merge.StampTable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -77,7 +76,7 @@ public final class BlockFile extends PinnedFile {
     /** The section as it is stored: decoded it would take many times as much, in each open file. */
     private final Sections.Packed measurements;
 
-    private Reference<StampTable> stamps; // null until somebody asks
+    private final FileStamps stamps = new FileStamps(this);
 
     private volatile FileStatistics statistics; // null until somebody asks
 
@@ -372,6 +371,16 @@ public final class BlockFile extends PinnedFile {
         return index.series().place(id);
     }
 
+    /** The places of some of its series. */
+    public BitSet places(RoaringBitmap ids) {
+        BitSet places = new BitSet();
+        SeriesFinder finder = finder();
+        for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
+            places.set(finder.place(each.next()));
+        }
+        return places;
+    }
+
     /** The number of the series that stands at a place in the order of keys. */
     public int idAt(int place) {
         return index.series().idAt(place);
@@ -419,7 +428,7 @@ public final class BlockFile extends PinnedFile {
         if (statistics != null) {
             statistics.evict();
         }
-        SectionCache.OF_PROCESS.remove(stamps);
+        stamps.evict();
     }
 
     void noteRead() {
@@ -430,30 +439,8 @@ public final class BlockFile extends PinnedFile {
         return damaged("block " + block + ": " + e.getMessage());
     }
 
-    /** The stamps that rows number; whoever needs them for many blocks holds them. */
-    synchronized StampTable stamps() {
-        StampTable known = stamps == null ? null : stamps.get();
-        if (known == null) {
-            known = readStamps();
-            SectionCache.OF_PROCESS.remove(stamps);
-            stamps = SectionCache.OF_PROCESS.add(known, known.bytes());
-        }
-        return known;
-    }
-
-    private StampTable readStamps() {
-        byte[] section = read(Sections.STAMPS, Sections.Packed::raw);
-        ByteReader in = new ByteReader(section, 0, section.length);
-        int count = in.readCount(section.length, "stamps");
-        StampTable table = new StampTable(count);
-        long hlc = 0;
-        long rest = 0;
-        for (int i = 0; i < count; i++) {
-            hlc += in.readZigzag();
-            rest += in.readZigzag();
-            table.append(hlc, rest);
-        }
-        return table;
+    FileStamps stamps() {
+        return stamps;
     }
 
     /** Bytes of the file as they are. */
@@ -495,6 +482,7 @@ public final class BlockFile extends PinnedFile {
     @Override
     protected void closeFile() throws IOException {
         forgetSections();
+        stamps.close();
         index.close();
         file.close();
     }

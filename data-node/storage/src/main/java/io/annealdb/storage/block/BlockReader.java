@@ -38,9 +38,11 @@ public final class BlockReader {
 
     private FileStatistics.Cursor statistics; // null until asked for
     private StampTable stamps; // the same
+    private IndexTable pagedStamps; // the same
 
     /**
-     * @param counted whether the file's observer is told of each block read
+     * @param counted whether the file's observer is notified of each block read; not in a pass over
+     *     all blocks, which holds all stamps of the file
      */
     public BlockReader(BlockFile file, boolean counted, ColumnArrays arrays) {
         this.file = file;
@@ -74,14 +76,8 @@ public final class BlockReader {
         if (first >= minTime || last <= maxTime) {
             return first <= maxTime && last >= minTime;
         }
-        arrays.takeBack();
-        long[] times = arrays.takeAtLeast(index.rows(block));
-        try {
-            decoder(block).times(times);
-        } catch (MalformedException e) {
-            throw file.damagedBlock(block, e);
-        }
-        int found = Arrays.binarySearch(times, 0, index.rows(block), minTime);
+        long[] times = times(block);
+        int found = Arrays.binarySearch(times, minTime);
         return found >= 0 || times[~found] <= maxTime;
     }
 
@@ -119,9 +115,46 @@ public final class BlockReader {
 
     StampTable stamps() {
         if (stamps == null) {
-            stamps = file.stamps();
+            stamps = file.stamps().whole();
         }
         return stamps;
+    }
+
+    /**
+     * The table that has the stamps of a block.
+     *
+     * @param numbers in the file; replaced by those in that table
+     */
+    StampTable stampsOf(int[] numbers) {
+        if (!counted || !file.stamps().areMany()) {
+            checkStamps(numbers, stamps().size());
+            return stamps();
+        }
+        if (pagedStamps == null) {
+            pagedStamps = file.stamps().table();
+        }
+        checkStamps(numbers, pagedStamps.rows());
+        return FileStamps.pick(pagedStamps, numbers);
+    }
+
+    private static void checkStamps(int[] numbers, int count) {
+        for (int number : numbers) {
+            if (number < 0 || number >= count) {
+                throw new MalformedException("stamp " + number + " of " + count);
+            }
+        }
+    }
+
+    /** The times of a block's rows. What was read of other blocks becomes invalid. */
+    public long[] times(int block) {
+        arrays.takeBack();
+        long[] times = arrays.take(index.rows(block));
+        try {
+            decoder(block).times(times);
+        } catch (MalformedException e) {
+            throw file.damagedBlock(block, e);
+        }
+        return times;
     }
 
     ColumnArrays arrays() {

@@ -1,6 +1,7 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.SeriesSummary;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.Run;
@@ -27,6 +28,21 @@ final class BlockRun extends Run {
     @Override
     public SeriesSummary.Column[] summary() {
         return reader.statistics(block, feed.byLane());
+    }
+
+    @Override
+    protected Object source() {
+        return file;
+    }
+
+    @Override
+    protected boolean mayHaveStampBelow(Stamp stamp) {
+        return file.summary().minStamp().compareTo(stamp) < 0;
+    }
+
+    @Override
+    protected boolean hasOnlyStampsBelow(Stamp stamp) {
+        return file.summary().maxStamp().compareTo(stamp) < 0;
     }
 
     @Override
@@ -63,13 +79,8 @@ final class BlockRun extends Run {
     @Override
     protected void loadStamps() {
         try {
-            stampTable = reader.stamps();
             stamps = decoder.stamps();
-            for (int stamp : stamps) {
-                if (stamp < 0 || stamp >= stampTable.size()) {
-                    throw new MalformedException("stamp " + stamp + " of " + stampTable.size());
-                }
-            }
+            stampTable = reader.stampsOf(stamps);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }

@@ -11,7 +11,11 @@ import java.util.List;
 /** The files beside a block file, which say nothing that it does not: they go when it goes. */
 public final class SideFiles {
     private static final List<String> SUFFIXES =
-            List.of(SeriesTable.FILE.suffix(), BlockTable.FILE.suffix(), SubcellFile.SUFFIX);
+            List.of(
+                    SeriesTable.FILE.suffix(),
+                    BlockTable.FILE.suffix(),
+                    FileStamps.FILE.suffix(),
+                    SubcellFile.SUFFIX);
 
     private SideFiles() {}
 

@@ -191,6 +191,12 @@ public final class CacheRuns {
         return cache.time(places[first + row]);
     }
 
+    public long[] times() {
+        long[] times = new long[rows()];
+        Arrays.setAll(times, this::time);
+        return times;
+    }
+
     public Shape shape(int row) {
         return cache.shape(cache.shapeNumber(places[first + row]));
     }

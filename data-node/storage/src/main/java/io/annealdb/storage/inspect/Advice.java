@@ -14,6 +14,7 @@ final class Advice {
                             + " restore a backup.";
             case BLOCK_INDEX,
                     BLOCK_OFFSETS,
+                    BLOCK_STAMPS,
                     SUBCELLS,
                     SERIES_LOG,
                     SERIES_FILE,

@@ -20,6 +20,7 @@ enum FileKind {
     SERIES_FILE("ANSF", "series file", Frame.SERIES),
     BLOCK_INDEX("ANBI", "index of a block file", Frame.RECORDS),
     BLOCK_OFFSETS("ANBO", "offsets of a block file", Frame.RECORDS),
+    BLOCK_STAMPS("ANBS", "stamps of a block file", Frame.RECORDS),
     SUBCELLS("ANBC", "sums beside a block file", Frame.RECORDS),
     SERIES_FILES("ANSN", "list of series files", Frame.WHOLE),
     SERIES_MAP("", "series map", Frame.FOREIGN),
@@ -77,6 +78,9 @@ enum FileKind {
         }
         if (name.endsWith(".offsets")) {
             return Optional.of(BLOCK_OFFSETS);
+        }
+        if (name.endsWith(".stamps")) {
+            return Optional.of(BLOCK_STAMPS);
         }
         if (name.endsWith(".subcells")) {
             return Optional.of(SUBCELLS);

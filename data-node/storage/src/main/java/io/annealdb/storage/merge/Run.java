@@ -1,6 +1,7 @@
 package io.annealdb.storage.merge;
 
 import io.annealdb.points.SeriesSummary;
+import io.annealdb.points.Stamp;
 import java.util.Arrays;
 
 /**
@@ -60,6 +61,21 @@ public abstract class Run {
         return null;
     }
 
+    /** Runs of one source never have two values of the same time, field and type. */
+    protected Object source() {
+        return this;
+    }
+
+    /** As far as is known without loading it. */
+    protected boolean mayHaveStampBelow(Stamp stamp) {
+        return true;
+    }
+
+    /** False unless that is known without loading it. */
+    protected boolean hasOnlyStampsBelow(Stamp stamp) {
+        return false;
+    }
+
     /** How many rows there are; known without loading them. */
     public abstract int rows();
 
@@ -103,6 +119,10 @@ public abstract class Run {
         return Arrays.copyOfRange(column, from, to);
     }
 
+    final long lastKey(boolean ascending) {
+        return ascending ? maxTime : ~minTime;
+    }
+
     final long firstKey(boolean ascending) {
         return ascending ? minTime : ~maxTime;
     }
@@ -125,22 +145,20 @@ public abstract class Run {
     /** Fills stamps and their table, in ascending order of time. */
     protected abstract void loadStamps();
 
-    /** Loads all that a merge needs and cuts it to {@code [from, to]}. */
-    final void open(boolean ascending, boolean withStamps, long from, long to) {
-        openTimes(ascending, withStamps, from, to);
+    /** Loads times and values, and cuts them to {@code [from, to]}. */
+    final void open(boolean ascending, long from, long to) {
+        openTimes(ascending, from, to);
         for (int place = 0; place < bits.length; place++) {
             decode(place);
         }
     }
 
     /** As {@link #open}, but for the lanes: {@link #values} loads those that are asked for. */
-    final void openTimes(boolean ascending, boolean withStamps, long from, long to) {
+    final void openTimes(boolean ascending, long from, long to) {
         bits = new long[feed.size()][];
         texts = new byte[feed.size()][][];
         load(from <= minTime && maxTime <= to);
-        if (withStamps) {
-            loadStamps();
-        }
+
         if (keys[size - 1] > to) {
             size = Math.max(1, lowerBound(0, to + 1));
         }
@@ -162,8 +180,13 @@ public abstract class Run {
             keys[i] = ~keys[i];
         }
         reverse(keys, size);
-        if (stamps != null) {
-            for (int i = 0, j = size - 1; i < j; i++, j--) {
+    }
+
+    /** Loads the stamps of an open run, unless it has them. */
+    final void openStamps() {
+        if (stamps == null) {
+            loadStamps();
+            for (int i = 0, j = decoded - 1; descending && i < j; i++, j--) {
                 int kept = stamps[i];
                 stamps[i] = stamps[j];
                 stamps[j] = kept;

@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Merges the runs of one series: rows in order of time, for each lane the winner, without what
- * deletes hide. Runs are loaded when the merge comes to them; one that is alone in its time is
- * copied column by column.
+ * deletes hide. Runs are loaded when the merge comes to them, and their stamps when these must
+ * decide. Rows that are alone in their time are copied column by column.
  */
 public final class SeriesMerge {
     /** Looks at runs of which no row meets another, before they are loaded. */
@@ -33,7 +33,7 @@ public final class SeriesMerge {
     private List<Delete> deletes = List.of();
     private boolean ascending;
     private boolean withStamps;
-    private boolean loadStamps;
+
     private Shortcut shortcut = Shortcut.NONE;
     private long from;
     private long to;
@@ -79,12 +79,14 @@ public final class SeriesMerge {
         this.deletes = deletes;
         pending.clear();
         for (int i = 0; i < runs.size(); i++) {
-            pending.add(runs.get(i));
+            if (!isHidden(runs.get(i))) {
+                pending.add(runs.get(i));
+            }
         }
         order();
         nextPending = 0;
         active.clear();
-        loadStamps = withStamps || !deletes.isEmpty() || overlap();
+
         out.start(lanes);
     }
 
@@ -98,17 +100,13 @@ public final class SeriesMerge {
         }
     }
 
-    /** Whether rows of one time may meet, so that stamps must decide. */
-    private boolean overlap() {
-        for (Run run : pending) {
-            if (!run.unique) {
-                return true;
-            }
-        }
-        for (int i = 1; i < pending.size(); i++) {
-            Run before = pending.get(i - 1);
-            long beforeLast = ascending ? before.maxTime() : ~before.minTime();
-            if (pending.get(i).firstKey(ascending) <= beforeLast) {
+    /** Whether one delete hides all that a run has in the range. */
+    private boolean isHidden(Run run) {
+        for (int i = 0; i < deletes.size(); i++) {
+            Delete delete = deletes.get(i);
+            if (delete.minTime() <= Math.max(from, run.minTime())
+                    && Math.min(to, run.maxTime()) <= delete.maxTime()
+                    && run.hasOnlyStampsBelow(delete.stamp())) {
                 return true;
             }
         }
@@ -137,17 +135,37 @@ public final class SeriesMerge {
                 activateNext();
                 key = smallestKey();
             }
-            if (active.isEmpty()) {
-                continue;
-            }
-            Run run = active.get(0);
-            if (active.size() == 1 && run.unique && !touchedByDeletes(run)) {
-                copy(run);
-            } else {
-                mergeRow(key);
+            if (!active.isEmpty()) {
+                advance(key);
             }
         }
         return out.size > 0;
+    }
+
+    /**
+     * Takes the row of the smallest key, and with it those that follow in its run before any
+     * other's.
+     */
+    private void advance(long key) {
+        Run first = null;
+        boolean bounded = nextPending < pending.size();
+        long bound = bounded ? pending.get(nextPending).firstKey(ascending) : Long.MAX_VALUE;
+        for (int i = 0; i < active.size(); i++) {
+            Run run = active.get(i);
+            if (first == null && run.keys[run.at] == key) {
+                first = run;
+            } else {
+                bounded = true;
+                bound = Math.min(bound, run.keys[run.at]);
+            }
+        }
+        boolean alone =
+                active.size() == 1 || first.at + 1 < first.size && first.keys[first.at + 1] < bound;
+        if (alone && first.unique && !touchedByDeletes(first)) {
+            copy(first, bounded ? first.lowerBound(first.at, bound) : first.size);
+        } else {
+            mergeRow(key);
+        }
     }
 
     /**
@@ -171,7 +189,7 @@ public final class SeriesMerge {
             boolean taken = shortcut != Shortcut.NONE && nextIsAlone() && shortcut.takes(run);
             pending.set(nextPending++, null);
             if (!taken) {
-                run.openTimes(ascending, false, from, to);
+                run.openTimes(ascending, from, to);
                 if (run.at < run.size) {
                     return run;
                 }
@@ -182,7 +200,6 @@ public final class SeriesMerge {
 
     private boolean activateNext() {
         while (shortcut != Shortcut.NONE
-                && active.isEmpty()
                 && nextIsAlone()
                 && shortcut.takes(pending.get(nextPending))) {
             pending.set(nextPending++, null);
@@ -192,25 +209,28 @@ public final class SeriesMerge {
         }
         Run run = pending.get(nextPending);
         pending.set(nextPending++, null);
-        run.open(ascending, loadStamps, from, to);
+        run.open(ascending, from, to);
         if (run.at < run.size) {
             active.add(run);
         }
         return true;
     }
 
-    /** Whether the next run is whole as it is; those before it are at their ends. */
+    /** Whether the next run is whole as it is. */
     private boolean nextIsAlone() {
         if (nextPending == pending.size()) {
             return false;
         }
         Run run = pending.get(nextPending);
-        return from <= run.minTime() && run.maxTime() <= to && meetsNone(run);
+        return from <= run.minTime()
+                && run.maxTime() <= to
+                && meetsNone(run)
+                && (active.isEmpty() || run.lastKey(ascending) < smallestKey());
     }
 
     /** Whether the next run shares its times with no other, and no delete speaks of them. */
     private boolean meetsNone(Run run) {
-        long lastKey = ascending ? run.maxTime() : ~run.minTime();
+        long lastKey = run.lastKey(ascending);
         return run.unique
                 && (nextPending + 1 == pending.size()
                         || pending.get(nextPending + 1).firstKey(ascending) > lastKey)
@@ -229,23 +249,22 @@ public final class SeriesMerge {
     private boolean touchedByDeletes(Run run) {
         for (int i = 0; i < deletes.size(); i++) {
             Delete delete = deletes.get(i);
-            if (delete.minTime() <= run.maxTime() && run.minTime() <= delete.maxTime()) {
+            if (delete.minTime() <= run.maxTime()
+                    && run.minTime() <= delete.maxTime()
+                    && run.mayHaveStampBelow(delete.stamp())) {
                 return true;
             }
         }
         return false;
     }
 
-    private void copy(Run run) {
-        int until = run.size;
-        if (nextPending < pending.size()) {
-            until = run.lowerBound(run.at, pending.get(nextPending).firstKey(ascending));
-        }
+    private void copy(Run run, int until) {
         int count = fitting(run, Math.min(until - run.at, out.rowsMax - out.size));
         out.reserve(count);
         copyKeys(run.keys, run.at, out.times, out.size, count, ascending);
         int[] stampNumbers = null;
         if (withStamps) {
+            run.openStamps();
             stampNumbers = new int[count];
             enterStamps(run, count, stampNumbers);
         }
@@ -259,7 +278,7 @@ public final class SeriesMerge {
         out.size += count;
         run.at += count;
         if (run.at == run.size) {
-            active.clear();
+            active.remove(run);
         }
     }
 
@@ -333,10 +352,11 @@ public final class SeriesMerge {
             out.stampOf[lane][row] = -1;
         }
         boolean any = false;
+        boolean byStamps = withStamps || mayConflict(key);
         for (int i = active.size() - 1; i >= 0; i--) {
             Run run = active.get(i);
             while (run.at < run.size && run.keys[run.at] == key) {
-                any |= compete(run, row, time);
+                any |= compete(run, row, time, byStamps || touchedByDeletes(run));
                 run.at++;
             }
             if (run.at == run.size) {
@@ -354,9 +374,25 @@ public final class SeriesMerge {
         }
     }
 
-    private boolean compete(Run run, int row, long time) {
+    /** Whether a lane may have two values at a key. */
+    private boolean mayConflict(long key) {
+        Object source = null;
+        for (int i = 0; i < active.size(); i++) {
+            Run run = active.get(i);
+            if (run.keys[run.at] == key) {
+                if (!run.unique || source != null && source != run.source()) {
+                    return true;
+                }
+                source = run.source();
+            }
+        }
+        return false;
+    }
+
+    private boolean compete(Run run, int row, long time, boolean byStamps) {
         int stamp = 0;
-        if (loadStamps) {
+        if (byStamps) {
+            run.openStamps();
             int number = run.stamps[run.at];
             long hlc = run.stampTable.hlc(number);
             long rest = run.stampTable.rest(number);

@@ -90,7 +90,7 @@ class StatisticsPiecesTest {
     void aClosedFileLeavesNothingInTheCache() throws IOException {
         BlockFile file = open();
         WeakReference<Object> piece = new WeakReference<>(file.statistics().cursor().around(0));
-        WeakReference<Object> stamps = new WeakReference<>(file.stamps());
+        WeakReference<Object> stamps = new WeakReference<>(file.stamps().whole());
         file.unpin();
         System.gc();
         assertThat(piece.get()).isNull();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.FieldValue;
+import io.annealdb.points.RowSink;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -12,12 +13,14 @@ import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardView;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.ModelShard;
 import io.annealdb.storage.testing.RandomRows;
 import io.annealdb.storage.testing.StepScheduler;
+import io.annealdb.storage.testing.Tallies;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
@@ -228,10 +231,35 @@ class DigestTest {
         fixture.shard.flush();
         ShardRoot root = fixture.shard.root();
         assertThat(root.content().values()).isEqualTo(3 * 1_800);
-        assertThat(fixture.shard.blocksRead()).isEqualTo(2 * 200);
+        assertThat(fixture.shard.blocksRead()).isEqualTo(200);
         fixture.restart();
         assertThat(fixture.shard.root()).isEqualTo(root);
-        assertThat(fixture.shard.blocksRead()).isEqualTo(2 * 200);
+        assertThat(fixture.shard.blocksRead()).isEqualTo(200);
+    }
+
+    @Test
+    void lateRowsThatFillTwoGapsHaveNothingBetweenThemRead() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().rowsPerBlock(10).build());
+        fixture.store(hosts(10, 1, LongStream.range(0, 300).map(row -> 2 * row).toArray()));
+        fixture.shard.flush();
+        fixture.shard.root();
+        fixture.store(hosts(10, 2, 5, 585));
+        assertThat(fixture.shard.root()).isEqualTo(fixture.model.root());
+        assertThat(fixture.shard.blocksRead()).isEqualTo(2 * 10);
+        fixture.shard.flush();
+        fixture.restart();
+        assertThat(fixture.shard.root()).isEqualTo(fixture.model.root());
+        assertThat(fixture.shard.blocksRead()).isEqualTo(3 * 10);
+
+        Tallies tallies = new Tallies(true, RowSink.Edge.NONE);
+        try (ShardView view = fixture.shard.view()) {
+            ShardView.Scan all =
+                    new ShardView.Scan(new SeriesPredicate.Every(), List.of("v"), 0, 600, true);
+            view.parts(all, 1).forEach(part -> part.read(tallies));
+        }
+        assertThat(fixture.shard.blocksRead())
+                .as("an aggregate reads the same three blocks of each")
+                .isEqualTo(2 * 3 * 10);
     }
 
     private static Rows hosts(int count, long hlc, long... times) {

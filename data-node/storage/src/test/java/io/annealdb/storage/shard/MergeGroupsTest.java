@@ -16,10 +16,13 @@ import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.MergeHeap;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,6 +149,38 @@ class MergeGroupsTest {
     }
 
     @Test
+    void filesOnBothSidesOfALargeOneStayApart() throws IOException {
+        Fixture fixture =
+                new Fixture(1, new TestOptions().mergeBytesMax(6_000).compactAtFiles(2).build());
+        for (int[] times : new int[][] {{0, 20}, {20, 400}, {400, 420}, {420, 440}}) {
+            store(fixture, times[0], times[1]);
+            fixture.shard.flush();
+            fixture.scheduler.runAll();
+        }
+        assertThat(TestEngine.opened(fixture.shard).state.files().files())
+                .map(file -> file.file().summary().rows())
+                .containsExactlyInAnyOrder(20L, 380L, 40L);
+    }
+
+    @Test
+    void aPurgeNeedsRoomForOneFileAtATime() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().mergeBytesMax(1).build());
+        for (int time = 0; time < 6; time++) {
+            storeText(fixture, 2, time, 8);
+        }
+        fixture.shard.store(
+                new Delete(new Stamp(100, 1, 1), new SeriesPredicate.TagIs("host", "h0"), 0, 10));
+        List<String> before = fixture.blockFiles();
+        List<Integer> counts = new ArrayList<>();
+        fixture.reopenOn(
+                HookedDirectory.onEachRead(
+                        fixture.disk, path -> counts.add(fixture.blockFiles().size())));
+        fixture.shard.compactFully();
+        assertThat(fixture.blockFiles()).hasSize(6).doesNotContainAnyElementsOf(before);
+        assertThat(Collections.max(counts)).isEqualTo(7);
+    }
+
+    @Test
     void aFlushDoesNotRewriteALargeFile() throws IOException {
         Fixture fixture =
                 new Fixture(
@@ -169,6 +204,7 @@ class MergeGroupsTest {
     @Test
     void aForgottenValueTakesAlongWhatItHasOverwrittenInFilesThatStayApart() throws IOException {
         Fixture fixture = filled(1_000);
+        final List<String> ofOtherTimes = fixture.blockFiles().stream().sorted().skip(1).toList();
         Rows.Builder rows = Rows.builder();
         rows.add(CPU, 5, new Stamp(1L << 40, 1, 1), Map.of("v", new FieldValue.FloatValue(1)));
         Rows later = rows.build();
@@ -179,7 +215,7 @@ class MergeGroupsTest {
             forgetting.add(0, later);
             assertThat(forgetting.commit(RewritePace.FREE)).isEqualTo(1);
         }
-        assertThat(fixture.blockFiles()).hasSize(8);
+        assertThat(fixture.blockFiles()).hasSize(8).containsAll(ofOtherTimes);
         assertThat(fixture.shard.digest().total().values()).isEqualTo(479);
     }
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What each field of each series comes to, from rows and, if it takes them, from summaries. */
-final class Tallies implements RowSink {
+public final class Tallies implements RowSink {
     private final boolean summariesToo;
     private final Edge edge;
     private final Map<SeriesKey, Map<Integer, Tally>> fields = new TreeMap<>();
 
-    Tallies(boolean summariesToo, Edge edge) {
+    public Tallies(boolean summariesToo, Edge edge) {
         this.summariesToo = summariesToo;
         this.edge = edge;
     }

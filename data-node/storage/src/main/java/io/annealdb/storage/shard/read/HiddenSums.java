@@ -47,19 +47,19 @@ final class HiddenSums {
     /** The disjoint ranges of time that new deletes reach in a series. */
     List<SeriesReader.Wanted> reach(SeriesKey key) {
         List<Delete> deletes = added.of(key);
-        if (deletes.isEmpty()) {
-            return List.of();
-        }
+        return deletes.isEmpty()
+                ? List.of()
+                : Each.map(timesOf(deletes).asRanges(), SeriesReader.Wanted::versions);
+    }
+
+    static RangeSet<Long> timesOf(List<Delete> deletes) {
         RangeSet<Long> times = TreeRangeSet.create();
         for (Delete delete : deletes) {
             if (delete.minTime() <= delete.maxTime()) {
                 times.add(Range.closed(delete.minTime(), delete.maxTime()));
             }
         }
-        return Each.map(
-                times.asRanges(),
-                range ->
-                        SeriesReader.Wanted.versions(range.lowerEndpoint(), range.upperEndpoint()));
+        return times;
     }
 
     /** Sums what the files have of a series, as if the caches had nothing. */

@@ -1,12 +1,15 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -27,14 +30,19 @@ public final class LocalPins implements PinnedFiles {
 
     @Override
     public List<PinnedFile> files() {
+        return Each.map(snapshot.files(), LocalPins::pinned);
+    }
+
+    @Override
+    public List<PinnedFile> filesWith(Predicate<DigestGrid> wanted) {
         return snapshot.files().stream()
-                .map(
-                        file ->
-                                new PinnedFile(
-                                        file.entry().name(),
-                                        file.entry().bytes(),
-                                        file.entry().crc32c()))
+                .filter(file -> wanted.test(file.file().digest()))
+                .map(LocalPins::pinned)
                 .toList();
+    }
+
+    private static PinnedFile pinned(ShardFile file) {
+        return new PinnedFile(file.entry().name(), file.entry().bytes(), file.entry().crc32c());
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
-import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SubcellSet;
@@ -22,7 +21,6 @@ import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
@@ -415,52 +413,10 @@ public final class LocalView extends IndexedNames implements ShardView {
                     && out.textBytes() < textBytesMax
                     && probe.next()) {
                 valuesLeft -= (long) probe.rows().size() * probe.rows().lanes().length;
-                addVersions(series, probe.rows(), out);
+                new VersionRows(series, probe.rows(), out).addAll();
             }
         }
         return out.build();
-    }
-
-    private static void addVersions(SeriesKey series, MergedRows rows, Rows.Builder out) {
-        Fragments fragments = new Fragments(rows);
-        for (int row = 0; row < rows.size(); row++) {
-            fragments.add(series, row, out);
-        }
-    }
-
-    /** Splits a merged row into one row a stamp, in order of the stamps. */
-    private static final class Fragments {
-        private final MergedRows rows;
-
-        Fragments(MergedRows rows) {
-            this.rows = rows;
-        }
-
-        void add(SeriesKey series, int row, Rows.Builder out) {
-            TreeMap<Stamp, List<Integer>> byStamp = new TreeMap<>();
-            for (int lane = 0; lane < rows.lanes().length; lane++) {
-                if (rows.has(lane, row)) {
-                    byStamp.computeIfAbsent(
-                                    rows.stamps().get(rows.stampOf(lane)[row]),
-                                    stamp -> new ArrayList<>())
-                            .add(lane);
-                }
-            }
-            byStamp.forEach(
-                    (stamp, lanes) -> {
-                        List<Shape.Column> columns =
-                                lanes.stream().map(lane -> rows.lanes()[lane]).toList();
-                        out.row(
-                                out.series(series),
-                                rows.time(row),
-                                out.shape(new Shape(columns)),
-                                out.stamp(stamp));
-                        for (int lane : lanes) {
-                            long bits = rows.bits(lane)[row];
-                            out.value(rows.isText(lane) ? out.text(rows.text(bits)) : bits);
-                        }
-                    });
-        }
     }
 
     @Override

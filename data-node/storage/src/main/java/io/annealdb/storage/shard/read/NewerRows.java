@@ -31,6 +31,7 @@ final class NewerRows {
     private final long hlc;
     private final GridSum sum;
     private final CachedSum cached;
+    private final TimeCollisions collisions;
     private final DigestGrid with = new DigestGrid();
     private final DigestGrid without = new DigestGrid();
     private boolean known = true; // as far as was looked
@@ -38,6 +39,7 @@ final class NewerRows {
     NewerRows(Snapshot snapshot, GridGeometry geometry, long hlc) {
         this.snapshot = snapshot;
         this.hlc = hlc;
+        this.collisions = new TimeCollisions(snapshot);
         this.sum = new GridSum(geometry);
         this.cached = new CachedSum(sum);
     }
@@ -105,6 +107,6 @@ final class NewerRows {
                 }
             }
         }
-        return RunningSums.meetsBlocks(snapshot, series, rows);
+        return collisions.meet(series.id(), rows);
     }
 }

@@ -4,15 +4,14 @@ import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
-import org.roaringbitmap.PeekableIntIterator;
+import java.util.BitSet;
 import org.roaringbitmap.RoaringBitmap;
 
-/**
- * Finds the series whose times in one file overlap those in another. Reads no key, and no block.
- */
+/** Finds the series of which two files have rows of one time. Reads no key. */
 final class OverlappingSeries {
     private final BlockFile[] files;
     private final SeriesPlaces places;
+    private final TimeCollisions collisions;
 
     /** Of the series that is looked at, in the files that have it. */
     private final long[] first;
@@ -22,21 +21,32 @@ final class OverlappingSeries {
     private OverlappingSeries(Snapshot snapshot) {
         files = snapshot.files().stream().map(ShardFile::file).toArray(BlockFile[]::new);
         places = new SeriesPlaces(snapshot);
+        collisions = new TimeCollisions(snapshot);
         first = new long[files.length];
         last = new long[files.length];
     }
 
     static RoaringBitmap of(Snapshot snapshot) {
+        return snapshot.files().size() > 1
+                ? new OverlappingSeries(snapshot).search()
+                : new RoaringBitmap();
+    }
+
+    /** In the order of keys, which is that of the pages of each index. */
+    private RoaringBitmap search() {
         RoaringBitmap found = new RoaringBitmap();
-        if (snapshot.files().size() > 1) {
-            OverlappingSeries search = new OverlappingSeries(snapshot);
-            PeekableIntIterator each = search.inTwoFiles().getIntIterator();
-            while (each.hasNext()) {
-                int id = each.next();
-                if (search.overlaps(id)) {
+        RoaringBitmap left = inTwoFiles();
+        for (int file = 0; file < files.length && !left.isEmpty(); file++) {
+            BitSet inFile = files[file].places(RoaringBitmap.and(left, files[file].ids()));
+            for (int place = inFile.nextSetBit(0);
+                    place >= 0;
+                    place = inFile.nextSetBit(place + 1)) {
+                int id = files[file].idAt(place);
+                if (overlaps(id) && !collisions.inFiles(id).isEmpty()) {
                     found.add(id);
                 }
             }
+            left.andNot(files[file].ids());
         }
         return found;
     }

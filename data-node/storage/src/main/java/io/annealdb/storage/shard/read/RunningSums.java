@@ -40,6 +40,8 @@ final class RunningSums {
     private final CachedSum cached;
     private final int seriesMax;
     private SharedSums shared; // of one walk over a cache; null until a series needs it
+    private TimeCollisions collisions; // of one walk too
+    private boolean overlapsPending;
     private long sharedLeft; // how many more series that walk corrects one by one
     private long sharedBlocksLeft; // and how many of their blocks it reads
 
@@ -84,11 +86,24 @@ final class RunningSums {
                 dirty.markAll();
             }
         }
-        dirty.markOverlaps(snapshot, () -> shared(snapshot));
-        endCorrections();
+        overlapsPending = true;
+    }
+
+    /**
+     * Whether the {@link FileOverlaps} of the snapshot that it began with are still to be added.
+     */
+    boolean needsOverlaps() {
+        return overlapsPending;
+    }
+
+    void addOverlaps(FileOverlaps overlaps) {
+        grid.add(overlaps.correction());
+        dirty.mark(overlaps.dirty());
+        overlapsPending = false;
     }
 
     private void beginCorrections(Snapshot snapshot) {
+        collisions = new TimeCollisions(snapshot);
         sharedLeft = 0;
         for (ShardFile each : snapshot.files()) {
             BlockFile file = each.file();
@@ -107,6 +122,7 @@ final class RunningSums {
     }
 
     private void endCorrections() {
+        collisions = null;
         if (shared != null) {
             shared.correct(grid);
             shared = null;
@@ -120,7 +136,7 @@ final class RunningSums {
 
     /** Whether the grid is right as it is, with so many deletes. */
     boolean hasCounted(int deletes) {
-        return deletesInFiles == deletes && dirty.isEmpty();
+        return deletesInFiles == deletes && !overlapsPending && dirty.isEmpty();
     }
 
     /**
@@ -275,8 +291,12 @@ final class RunningSums {
     /**
      * Whether late rows, of writers that overtook each other, have times that nothing counted has.
      */
-    private static boolean standsAlone(Snapshot snapshot, CachedSeries series, CacheRuns fresh) {
-        if (meetsBlocks(snapshot, series, fresh)) {
+    private boolean standsAlone(Snapshot snapshot, CachedSeries series, CacheRuns fresh) {
+        // Dirty cells are read anyway, whatever is added to them.
+        if (!dirty.isEmpty() && dirty.has(fresh, dirty.bucketOf(series.key()))) {
+            return true;
+        }
+        if (collisions.meet(series.id(), fresh)) {
             return false;
         }
         for (Snapshot.Part part : snapshot.caches()) {
@@ -290,11 +310,6 @@ final class RunningSums {
             }
         }
         return true;
-    }
-
-    /** Whether files have blocks of a series among the times of some of its rows. */
-    static boolean meetsBlocks(Snapshot snapshot, CachedSeries series, CacheRuns rows) {
-        return blocksAmong(snapshot, series, rows) > 0;
     }
 
     private static int blocksAmong(Snapshot snapshot, CachedSeries series, CacheRuns rows) {
@@ -334,6 +349,7 @@ final class RunningSums {
     /** Takes out what new deletes hide of the rows that were counted in caches. */
     private void applyDeletesToCaches(Snapshot snapshot) {
         if (snapshot.kept().size() > deletesInCaches && snapshot.hasCachedRows()) {
+            beginCorrections(snapshot);
             HiddenSums hidden = new HiddenSums(snapshot, deletesInCaches, geometry);
             RoaringBitmap done = new RoaringBitmap(); // a series may be in both caches
             for (Snapshot.Part part : snapshot.caches()) {
@@ -350,6 +366,7 @@ final class RunningSums {
                                 });
             }
             hidden.correct(grid);
+            endCorrections();
         }
         deletesInCaches = Math.max(deletesInCaches, snapshot.kept().size());
     }
@@ -357,7 +374,7 @@ final class RunningSums {
     private void applyDeletes(
             Snapshot snapshot, CachedSeries series, SeriesReader.Wanted reach, HiddenSums hidden) {
         List<CacheRuns> counted = SharedSums.counted(snapshot, series.key(), reach);
-        if (counted.stream().anyMatch(rows -> meetsBlocks(snapshot, series, rows))) {
+        if (counted.stream().anyMatch(rows -> collisions.meet(series.id(), rows))) {
             int bucket = GridGeometry.bucket(sum.hash().series(series.key()));
             counted.forEach(rows -> dirty.mark(rows, bucket));
         } else if (!counted.isEmpty()) {

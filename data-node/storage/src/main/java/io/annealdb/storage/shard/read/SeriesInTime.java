@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.BlockReader;
-import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
@@ -68,11 +67,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         if (series.isEmpty()) {
             return series;
         }
-        BitSet places = new BitSet();
-        SeriesFinder finder = file.finder();
-        for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
-            places.set(finder.place(ids.next()));
-        }
+        BitSet places = file.places(series);
         RoaringBitmap found = new RoaringBitmap();
         BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
         for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {

@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.shard.state.Snapshot;
 import org.roaringbitmap.RoaringBitmap;
@@ -80,7 +81,9 @@ final class SeriesPlaces {
      * call.
      */
     BlockCursor blocks(int file, long from, long to) {
-        return cursors[file].select(places[file], from, to);
+        FileSummary summary = files[file].summary();
+        boolean inTime = summary.minTime() <= to && from <= summary.maxTime();
+        return cursors[file].select(inTime ? places[file] : -1, from, to);
     }
 
     BlockCursor allBlocks(int file) {

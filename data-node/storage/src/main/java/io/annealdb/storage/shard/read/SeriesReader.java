@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Range;
 import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
@@ -74,6 +75,10 @@ public final class SeriesReader {
 
         static Wanted of(ShardView.Scan scan) {
             return new Wanted(scan.minTime(), scan.maxTime(), scan.ascending(), false);
+        }
+
+        static Wanted versions(Range<Long> closed) {
+            return versions(closed.lowerEndpoint(), closed.upperEndpoint());
         }
 
         public static Wanted versions(long from, long to) {

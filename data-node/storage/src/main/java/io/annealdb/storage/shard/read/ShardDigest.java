@@ -29,12 +29,11 @@ import java.util.function.Function;
  *   at the end   dirty cells ─▶ emptied here, read from the snapshot, added
  * </pre>
  *
- * A cell is dirty where own sums may count a value that does not show: blocks of one series in two
- * files overlap in time, or deletes reach most series. A flush and a compaction change nothing
- * here, since content stays the same; but a flush counts a cache before it lets go of it. So what
- * it does is guarded by this object, and cells are read without that lock: else no shard could take
- * writes while one of them reads. What comes meanwhile is added to a cell beside what is read of
- * it.
+ * A cell is dirty where own sums may count a value that does not show: many series have rows of one
+ * time in two places, or deletes reach most series. A flush and a compaction change nothing here,
+ * since content stays the same; but a flush counts a cache before it lets go of it. So what it does
+ * is guarded by this object, and cells are read without that lock: else no shard could take writes
+ * while one of them reads. What comes meanwhile is added to a cell beside what is read of it.
  */
 public final class ShardDigest {
     /** Sums that took less reading are not worth their heap while the shard is closed. */
@@ -58,7 +57,7 @@ public final class ShardDigest {
      */
     private int contentChanges;
 
-    /** How many values were read to correct the sums of the footers. */
+    /** About how many values were read to correct the sums of the footers. */
     private long valuesRead;
 
     /** What the first digest may begin with; null if nothing. */
@@ -173,8 +172,28 @@ public final class ShardDigest {
             begun.add(snapshot); // a flush that has counted already lets go of its cache any time
             // From this snapshot: a merge that has left already may drop the deleted rows any time.
             PendingReads deletes = begun.takePendingDeletes(snapshot);
-            if (install(begun, before, changes) && !deletes.isEmpty()) {
+            if (install(begun, before, changes)) {
+                addOverlaps(begun, snapshot);
                 read(new Counted(snapshot, begun, deletes));
+            }
+        }
+    }
+
+    /** Reads without this object's lock, unless the caller holds it. */
+    private void addOverlaps(RunningSums begun, Snapshot snapshot) {
+        try {
+            if (begun.needsOverlaps()) {
+                long before = shard.watch().blocksRead();
+                FileOverlaps overlaps = FileOverlaps.read(snapshot, geometry, index);
+                long blocks = shard.watch().blocksRead() - before;
+                synchronized (this) {
+                    begun.addOverlaps(overlaps);
+                    valuesRead += blocks * shard.services().options().rowsPerBlock();
+                }
+            }
+        } finally {
+            if (begun.needsOverlaps()) {
+                forget();
             }
         }
     }
@@ -269,6 +288,7 @@ public final class ShardDigest {
     private void count(Snapshot snapshot, int now) {
         if (running == null || contentChanges != now) {
             running = begunFrom(snapshot);
+            addOverlaps(running, snapshot);
         }
         running.add(snapshot);
         contentChanges = now;

@@ -1,5 +1,8 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
@@ -7,6 +10,7 @@ import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSubcells;
+import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.KeptDeletes;
@@ -103,8 +107,7 @@ final class SnapshotSubcells {
     }
 
     /**
-     * @param overlapping corrected over all their time, other series of caches only where these
-     *     have rows
+     * @param overlapping those of them that are overwritten or deleted in files
      */
     private void correct(RoaringBitmap shared, RoaringBitmap overlapping) {
         SubcellSummer summer = new SubcellSummer(geometry);
@@ -113,32 +116,63 @@ final class SnapshotSubcells {
         for (ShardFile file : snapshot.files()) {
             files.add(new SeriesReader(Snapshot.ofFiles(List.of(file), KeptDeletes.NONE)));
         }
+        SeriesReader caches = new SeriesReader(snapshot.withoutFiles());
+        TimeCollisions collisions = new TimeCollisions(snapshot);
         index.forEachKey(
                 shared,
                 (key, id) -> {
-                    SeriesReader.Wanted wanted = overlapping.contains(id) ? ALL : cached(key);
                     SeriesHash hash = summer.hash(key);
-                    for (SeriesReader file : files) {
-                        file.startAll(id, List.of(), wanted, List.of());
-                        summer.add(file, hash, sums::subtract);
+                    RangeSet<Long> times =
+                            overlapping.contains(id)
+                                    ? hiddenTimes(key, id, collisions)
+                                    : TreeRangeSet.create();
+                    if (!addCachedTimes(id, times, collisions)) {
+                        caches.startAll(key, id, ALL);
+                        summer.add(caches, hash, sums::add);
                     }
-                    merged.startAll(key, id, wanted);
-                    summer.add(merged, hash, sums::add);
+                    for (Range<Long> range : times.asRanges()) {
+                        SeriesReader.Wanted wanted = SeriesReader.Wanted.versions(range);
+                        for (SeriesReader file : files) {
+                            file.startAll(id, List.of(), wanted, List.of());
+                            summer.add(file, hash, sums::subtract);
+                        }
+                        merged.startAll(key, id, wanted);
+                        summer.add(merged, hash, sums::add);
+                    }
                 });
     }
 
-    /** From the first to the last row that caches have of a series. */
-    private SeriesReader.Wanted cached(SeriesKey key) {
-        long first = Long.MAX_VALUE;
-        long last = Long.MIN_VALUE;
+    /** Where files may hold values of a series that do not show. */
+    private RangeSet<Long> hiddenTimes(SeriesKey key, int id, TimeCollisions collisions) {
+        RangeSet<Long> times = collisions.inFiles(id);
+        times.addAll(HiddenSums.timesOf(snapshot.deletesFor(key, ALL.from(), ALL.to())));
+        return times;
+    }
+
+    /**
+     * Adds the times of a series' cached rows, unless these can be summed by themselves; whether it
+     * did.
+     */
+    private boolean addCachedTimes(int id, RangeSet<Long> times, TimeCollisions collisions) {
+        List<Range<Long>> cached = new ArrayList<>(2);
+        boolean meets = false;
         for (Snapshot.Part part : snapshot.caches()) {
-            CachedSeries held = part.held(key);
-            if (held != null) {
-                first = Math.min(first, held.minTime());
-                last = Math.max(last, held.maxTime());
+            CachedSeries held = part.held(id);
+            CacheRuns rows =
+                    held == null
+                            ? null
+                            : CacheRuns.gather(
+                                    part.cache(), held, part.mark(), ALL.from(), ALL.to());
+            if (rows != null && !rows.isEmpty()) {
+                Range<Long> range = Range.closed(rows.minTime(), rows.maxTime());
+                cached.add(range);
+                meets = meets || times.intersects(range) || collisions.meet(id, rows);
             }
         }
-        return SeriesReader.Wanted.versions(first, last);
+        if (meets) {
+            times.addAll(cached);
+        }
+        return meets;
     }
 
     /** The series of each bucket. */

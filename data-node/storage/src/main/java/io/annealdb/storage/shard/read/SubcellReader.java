@@ -32,6 +32,9 @@ public final class SubcellReader {
     /** About; it need not be exact. */
     private static final long BYTES_PER_SERIES = 4;
 
+    /** A file with more is not read for each comparison, however few series it has. */
+    private static final long READ_VALUES_MAX = 10_000_000;
+
     private final GridGeometry geometry;
     private final ShardServices services;
     private final Set<String> underWay = new HashSet<>();
@@ -46,21 +49,20 @@ public final class SubcellReader {
         snapshot.load();
         List<ShardFile> files = snapshot.files();
         long check = FileSummary.geometryCheck(geometry);
-        if (snapshot.ids().getLongCardinality() <= services.options().subcellsFrom()
+        long series = snapshot.ids().getLongCardinality();
+        if (series <= services.options().subcellsFrom()
                 || files.stream().anyMatch(file -> file.file().summary().geometry() != check)) {
             return Optional.empty();
         }
         // One sum for all files: that of each takes a MiB, however many files there are.
-        SubcellSums sums =
-                SubcellSums.ofBits(
-                        SubcellSums.forSeries(snapshot.ids().getLongCardinality()).bits());
+        SubcellSums sums = SubcellSums.ofBits(SubcellSums.forSeries(series).bits());
         FileSubcells[] subcells = new FileSubcells[files.size()];
         boolean all = true;
         for (int i = 0; i < subcells.length; i++) {
             if (isLarge(files.get(i))) {
                 Optional<FileSubcells> stored = files.get(i).file().subcells();
                 if (stored.isEmpty()) {
-                    writeSoon(files.get(i));
+                    writeSoon(files.get(i), series);
                     all = false;
                 } else {
                     sums = added(sums, stored.get().sums());
@@ -86,24 +88,28 @@ public final class SubcellReader {
     }
 
     private boolean isLarge(ShardFile file) {
-        return file.file().seriesCount() > services.options().subcellsFrom();
+        return file.file().seriesCount() > services.options().subcellsFrom()
+                || file.file().summary().values() > READ_VALUES_MAX;
     }
 
-    private void writeSoon(ShardFile file) {
+    /**
+     * @param series of the shard: its sums are as coarse as the coarsest file's
+     */
+    private void writeSoon(ShardFile file, long series) {
         synchronized (underWay) {
             if (!underWay.add(file.file().path())) {
                 return;
             }
         }
-        services.owner().sideFiles().execute(() -> write(file));
+        services.owner().sideFiles().execute(() -> write(file, series));
     }
 
-    private void write(ShardFile file) {
+    private void write(ShardFile file, long series) {
         BlockFile blocks = file.file();
         if (blocks.pinUnlessClosed()) {
             try {
                 services.owner().checkRoom(blocks.seriesCount() * BYTES_PER_SERIES);
-                blocks.writeSubcells(read(file, SubcellSums.forSeries(blocks.seriesCount())));
+                blocks.writeSubcells(read(file, SubcellSums.forSeries(series)));
             } catch (IOException | RuntimeException e) {
                 LOG.info("{} is compared series by series: {}", blocks.path(), e.getMessage());
             } finally {

@@ -5,15 +5,14 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
-import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -79,13 +78,12 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     /** Those of a file's series whose rows all lie there. */
     private static RoaringBitmap within(Hull hull, BlockFile file, RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
-        SeriesFinder finder = file.finder();
+        BitSet places = file.places(series);
         BlockCursor blocks = new BlockCursor(file);
-        for (IntIterator ids = series.getIntIterator(); ids.hasNext(); ) {
-            int id = ids.next();
-            blocks.select(finder.place(id), Long.MIN_VALUE, Long.MAX_VALUE);
+        for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
+            blocks.select(place, Long.MIN_VALUE, Long.MAX_VALUE);
             if (hull.holds(blocks.oldest(), blocks.newest())) {
-                found.add(id);
+                found.add(file.idAt(place));
             }
         }
         return found;

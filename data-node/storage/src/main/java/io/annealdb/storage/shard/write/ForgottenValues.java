@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.write;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.SeriesReader;
 import io.annealdb.storage.shard.state.KeptDeletes;
@@ -50,6 +51,17 @@ final class ForgottenValues {
     /** Whether some of them may be of that series. */
     boolean mayHave(int id) {
         return !witnesses.isEmpty() && witnesses.stream().allMatch(each -> each.names(id));
+    }
+
+    /** Whether some of them may be of the times of a file. */
+    boolean mayBeIn(FileSummary file) {
+        return !witnesses.isEmpty()
+                && witnesses.get(0).files.stream()
+                        .map(named -> named.file().summary())
+                        .anyMatch(
+                                named ->
+                                        named.minTime() <= file.maxTime()
+                                                && file.minTime() <= named.maxTime());
     }
 
     /** Of how many points a value was left out. */

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.write;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.block.BlockFile;
@@ -35,6 +36,11 @@ import org.roaringbitmap.RoaringBitmap;
  * lock for the first and the last steps alone: caches are flushed while files are merged.
  */
 final class FullCompaction {
+    /**
+     * Merged groups are due again if they have shrunk enough to go together, or a delete has come.
+     */
+    private static final int PASSES_MAX = 3;
+
     private final ShardState shard;
     private final ShardDigest digest;
     private final ForgottenValues forgotten;
@@ -93,6 +99,10 @@ final class FullCompaction {
         } finally {
             shard.maintenance().unlock();
         }
+        boolean again = forgotten.isEmpty();
+        for (int pass = 0; again && pass < PASSES_MAX; pass++) {
+            again = mergeAllButLastGroup();
+        }
         Outcome outcome = merge();
         shard.maintenance().lock();
         try {
@@ -100,6 +110,27 @@ final class FullCompaction {
         } finally {
             shard.maintenance().unlock();
         }
+    }
+
+    /**
+     * Each takes the place of its files at once. So the disk needs room for one group, not for the
+     * shard, and a stop loses the work of one. Forgotten values must go in one switch: they take
+     * along what they have overwritten in other groups.
+     *
+     * @return whether there was any
+     */
+    private boolean mergeAllButLastGroup() throws IOException {
+        List<List<ShardFile>> due;
+        try (Snapshot all = shard.snapshot().withoutCaches()) {
+            due =
+                    Each.filter(
+                            MergeGroups.of(all.files(), shard.services().options()),
+                            group -> !isDone(group, all.kept()));
+        }
+        for (int group = 0; group < due.size() - 1; group++) {
+            new Compaction(shard, digest).merge(due.get(group));
+        }
+        return due.size() > 1;
     }
 
     private void change(Outcome outcome) throws IOException {
@@ -147,7 +178,9 @@ final class FullCompaction {
     }
 
     private boolean isDone(List<ShardFile> group, KeptDeletes deletes) {
-        return forgotten.isEmpty() && group.size() == 1 && !mayHaveHidden(group.get(0), deletes);
+        return group.size() == 1
+                && !forgotten.mayBeIn(group.get(0).file().summary())
+                && !mayHaveHidden(group.get(0), deletes);
     }
 
     /** A delete goes to all shards of its time, and most of them have nothing that it hides. */

@@ -16,6 +16,10 @@ import org.roaringbitmap.RoaringBitmap;
  * times as far as the heap has room for it. A large file stays by itself beside a few late points.
  */
 final class MergeGroups {
+    /** By their ends: one late point moves the start of a file. */
+    static final Comparator<ShardFile> BY_TIME =
+            Comparator.comparingLong(file -> file.file().summary().maxTime());
+
     /** A smaller file is rewritten for however little. */
     private static final long LARGE_BYTES = 8L << 20;
 
@@ -29,7 +33,7 @@ final class MergeGroups {
 
     static List<List<ShardFile>> of(List<ShardFile> files, EngineOptions options) {
         List<ShardFile> sorted = new ArrayList<>(files);
-        sorted.sort(Comparator.comparingLong(file -> file.file().summary().minTime()));
+        sorted.sort(BY_TIME);
         List<List<ShardFile>> groups = new ArrayList<>();
         for (int from = 0; from < sorted.size(); ) {
             int to = from + 1;

@@ -77,7 +77,7 @@ public final class Upkeep {
      */
     public synchronized boolean mergeAlike() {
         boolean due =
-                mayPlan() && Compaction.alike(shard.files().files(), shard.services().options());
+                mayPlan() && MergeChoice.alike(shard.files().files(), shard.services().options());
         if (due) {
             plan(Merge.ALIKE);
         }
@@ -126,7 +126,7 @@ public final class Upkeep {
     }
 
     private boolean hasManyFiles() {
-        return !Compaction.chosen(shard.files().files(), shard.services().options()).isEmpty();
+        return !MergeChoice.chosen(shard.files().files(), shard.services().options()).isEmpty();
     }
 
     private boolean worthPurging(boolean idle) {

@@ -5,6 +5,7 @@ import io.annealdb.cli.terminal.Table;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Units;
 import io.annealdb.points.Each;
+import io.annealdb.repair.job.HopReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -143,7 +144,7 @@ public final class RepairTable {
                         Units.bytes(hop.payloadBytes()),
                         hop.roundTrips(),
                         Units.duration(Duration.ofMillis(hop.millis())),
-                        hop.shardCopied() ? ("copied whole " + note).strip() : note);
+                        isCopiedWhole(hop) ? ("copied whole " + note).strip() : note);
                 first = false;
             }
         }
@@ -169,7 +170,7 @@ public final class RepairTable {
         long copied =
                 report.shards().stream()
                         .flatMap(shard -> shard.hops().stream())
-                        .filter(RepairReport.Hop::shardCopied)
+                        .filter(RepairTable::isCopiedWhole)
                         .count();
         String sums =
                 (equal > 0 ? equal + " equal before, " : "")
@@ -213,5 +214,10 @@ public final class RepairTable {
                         + sums
                         + ", "
                         + Units.duration(Duration.ofMillis(totals.millis())));
+    }
+
+    private static boolean isCopiedWhole(RepairReport.Hop hop) {
+        return hop.shardCopied()
+                && (hop.note() == null || !hop.note().startsWith(HopReport.SOME_FILES));
     }
 }

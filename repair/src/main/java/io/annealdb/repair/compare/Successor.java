@@ -1,7 +1,10 @@
 package io.annealdb.repair.compare;
 
+import io.annealdb.points.digest.DigestGrid;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * The other side of a hop, as its source sees it. Every method is one blocking call to the peer.
@@ -14,12 +17,15 @@ public interface Successor {
     PushSession push() throws IOException;
 
     /**
-     * Sends the files of this node's copy as they are, with its deletes, to a successor that lost
-     * the shard.
+     * Sends the files of this node's copy as they are, with its deletes, to a successor that has
+     * lost the shard or is far behind.
      *
+     * @param wanted picks files by their own sums, and nothing is sent if it picks none; empty for
+     *     all
      * @param throttle asked before each chunk
      * @param sent told the number of bytes of each chunk
      * @return bytes sent in all; they are on the successor's disk
      */
-    long copyFiles(Throttle throttle, LongConsumer sent) throws IOException;
+    long copyFiles(Optional<Predicate<DigestGrid>> wanted, Throttle throttle, LongConsumer sent)
+            throws IOException;
 }

@@ -51,7 +51,7 @@ final class DifferenceCount implements Findings {
                 int ordinal = leaf.ordinal(point, field);
                 missing |= decision.missing().get(ordinal);
                 stale |= decision.stale().get(ordinal);
-                if (decision.sends(ordinal)) {
+                if (listener != DifferenceListener.NONE && decision.sends(ordinal)) {
                     listener.differs(differing(leaf, point, ordinal, decision));
                 }
             }

@@ -24,6 +24,7 @@ final class HopMeter {
     private long values;
     private long deletes;
     private boolean shardCopied;
+    private boolean missingFilesOnly;
     private long metadataBytes;
     private long rowBytes;
     private long otherPayloadBytes;
@@ -123,7 +124,19 @@ final class HopMeter {
                 note());
     }
 
+    /** Files were picked: it was no copy of all. */
+    void copiedMissingFiles() {
+        missingFilesOnly = true;
+    }
+
     private String note() {
+        String uncompared = uncomparedNote();
+        return missingFilesOnly
+                ? HopReport.SOME_FILES + (uncompared.isEmpty() ? "" : "; " + uncompared)
+                : uncompared;
+    }
+
+    private String uncomparedNote() {
         return valuesUncompared == 0
                 ? ""
                 : String.format(

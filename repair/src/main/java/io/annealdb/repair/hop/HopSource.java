@@ -1,6 +1,7 @@
 package io.annealdb.repair.hop;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
@@ -23,6 +24,8 @@ import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Runs one hop, at its source: compares with the successor, exchanges deletes, then sends exactly
@@ -34,10 +37,13 @@ public final class HopSource {
     private static final int DELETE_ROUNDS_MAX = 3;
 
     /** So many may take minutes as rows, and seconds as files. */
-    private static final long MISSED_VALUES_FOR_FILES = 20_000_000;
+    static final long MISSED_VALUES_FOR_FILES = 20_000_000;
 
     /** What is told of settled cells at once: a single R, as most shards have it. */
     private static final int SETTLED_BYTES_MAX = 16;
+
+    /** Windows or buckets, a bit each. */
+    private static final long ALL = -1;
 
     private static final int SALT_MASK = 0x3FFF; // two bytes in a message
 
@@ -109,8 +115,8 @@ public final class HopSource {
                                         differ.health(),
                                         values(snapshot),
                                         differ.values());
-                if (copyShard(snapshot, differ.health(), differ.values())
-                        || farBehind && copyFiles()) {
+                if (farBehind && copyMissingFiles(snapshot)
+                        || copyShard(snapshot, differ.health(), differ.values())) {
                     return false;
                 }
                 try (RowSender sender = new RowSender(successor, throttle, meter)) {
@@ -151,16 +157,30 @@ public final class HopSource {
     /** Gives the files to a successor that has lost the shard and little of it since. */
     private boolean copyShard(ReplicaSnapshot snapshot, ReplicaHealth theirs, long theirValues)
             throws IOException {
-        return copiesFiles(own.health(), theirs, values(snapshot), theirValues) && copyFiles();
+        return copiesFiles(own.health(), theirs, values(snapshot), theirValues)
+                && copyFiles(Optional.empty());
+    }
+
+    private boolean copyMissingFiles(ReplicaSnapshot snapshot) throws IOException {
+        if (meter.report().shardCopied()) {
+            return false;
+        }
+        Answer.Cells theirs = talk.ask(new Question.Cells(salt, ALL, ALL), Answer.Cells.class);
+        boolean copied =
+                copyFiles(Optional.of(new MissingShare(snapshot.digest(), theirs.cells())::wants));
+        if (copied) {
+            meter.copiedMissingFiles();
+        }
+        return copied;
     }
 
     /** Once in a hop; false if the successor does not take them. */
-    private boolean copyFiles() throws IOException {
+    private boolean copyFiles(Optional<Predicate<DigestGrid>> wanted) throws IOException {
         if (meter.report().shardCopied()) {
             return false;
         }
         meter.enter(HopPhase.STREAMING);
-        successor.copyFiles(new CancellableThrottle(throttle, meter), meter::fileBytesSent);
+        successor.copyFiles(wanted, new CancellableThrottle(throttle, meter), meter::fileBytesSent);
         return meter.report().shardCopied();
     }
 
@@ -173,14 +193,14 @@ public final class HopSource {
     }
 
     /**
-     * Whether it does so to a copy that is there, but has missed the most of a large shard. The
-     * values must be counted under the same deletes: else it may be the source that has missed one.
+     * Whether it gives a copy those files of which it is missing much. The values must be counted
+     * under the same deletes: else it may be the source that has missed one.
      */
     static boolean isFarBehind(
             ReplicaHealth own, ReplicaHealth theirs, long ownValues, long theirValues) {
-        return (theirs == ReplicaHealth.WHOLE || theirs == ReplicaHealth.DAMAGED)
+        return theirs != ReplicaHealth.UNKNOWN
+                && (theirs != ReplicaHealth.MISSING || theirValues >= MISSED_VALUES_FOR_FILES)
                 && own == ReplicaHealth.WHOLE
-                && theirValues < ownValues / 2
                 && ownValues - theirValues >= MISSED_VALUES_FOR_FILES;
     }
 

@@ -36,8 +36,7 @@ final class Leaf {
     private final int[] rowOf; // by ordinal
     private final int[] rowStart; // by row: ordinal of its first value
 
-    private final Map<Shape.Column, Long> fieldHashes = new HashMap<>();
-    private final Map<Stamp, Long> stampHashes = new HashMap<>();
+    private final long[][] fieldHashes; // by shape of the rows; each null until it is needed
 
     /**
      * @param rows as {@link ReplicaSnapshot#versions} gives them
@@ -48,6 +47,7 @@ final class Leaf {
         this.seriesHash = hash.series(series);
         this.hash = hash;
         this.rows = rows;
+        this.fieldHashes = new long[rows.shapeCount()][];
         int values = Math.toIntExact(rows.valueCount());
         this.rowOf = new int[values];
         this.rowStart = new int[rows.size()];
@@ -174,39 +174,56 @@ final class Leaf {
     /** The value's content hash, as digests sum it. */
     long item(int ordinal) {
         int row = rowOf[ordinal];
-        int at = ordinal - rowStart[row];
-        Shape.Column column = rows.shape(row).columns().get(at);
-        long bits = rows.bits(row, at);
-        return ItemHash.item(
-                ItemHash.row(seriesHash, rows.time(row)),
-                fieldHashes.computeIfAbsent(column, c -> hash.field(c.name(), c.type())),
-                column.type() == FieldType.STRING ? hash.text(rows.text(bits)) : bits);
+        return item(row, ordinal - rowStart[row], ItemHash.row(seriesHash, rows.time(row)));
     }
 
-    CellDigest digestOfValue(int ordinal) {
-        long item = item(ordinal);
-        return new CellDigest(
-                item,
-                ItemHash.upper(item, seriesHash),
-                ItemHash.version(item, stampHash(ordinal)),
-                1);
+    private long item(int row, int column, long rowHash) {
+        long bits = rows.bits(row, column);
+        boolean text = rows.shape(row).type(column) == FieldType.STRING;
+        return ItemHash.item(
+                rowHash, fieldHashes(row)[column], text ? hash.text(rows.text(bits)) : bits);
+    }
+
+    private long[] fieldHashes(int row) {
+        int shape = rows.shapeIndex(row);
+        if (fieldHashes[shape] == null) {
+            fieldHashes[shape] =
+                    rows.shape(row).columns().stream()
+                            .mapToLong(column -> hash.field(column.name(), column.type()))
+                            .toArray();
+        }
+        return fieldHashes[shape];
+    }
+
+    CellDigest digestOfValues(int[] some) {
+        return digest(some, 0, some.length);
     }
 
     CellDigest digestOfPoint(int point) {
-        CellDigest sum = CellDigest.EMPTY;
-        for (int field = 0; field < fieldCount(point); field++) {
-            sum = sum.plus(digestOfValue(ordinal(point, field)));
-        }
-        return sum;
+        return digest(ordinals, pointStart[point], pointStart[point + 1]);
     }
 
     /** The sum of all values. */
     CellDigest digest() {
-        CellDigest sum = CellDigest.EMPTY;
-        for (int ordinal : ordinals) {
-            sum = sum.plus(digestOfValue(ordinal));
+        return digestOfValues(ordinals);
+    }
+
+    private CellDigest digest(int[] some, int from, int to) {
+        long low = 0;
+        long high = 0;
+        long version = 0;
+        for (int i = from; i < to; ) {
+            int row = rowOf[some[i]];
+            long rowHash = ItemHash.row(seriesHash, rows.time(row));
+            long stampHash = hash.stamp(rows.stamp(row));
+            for (; i < to && rowOf[some[i]] == row; i++) {
+                long item = item(row, some[i] - rowStart[row], rowHash);
+                low += item;
+                high += ItemHash.upper(item, seriesHash);
+                version += ItemHash.version(item, stampHash);
+            }
         }
-        return sum;
+        return new CellDigest(low, high, version, to - from);
     }
 
     /** For each point a hash over fields, values and stamps: what a sketch is made of. */
@@ -216,10 +233,6 @@ final class Leaf {
             items[point] = Salted.item(digestOfPoint(point).version(), salt);
         }
         return items;
-    }
-
-    private long stampHash(int ordinal) {
-        return stampHashes.computeIfAbsent(stamp(ordinal), hash::stamp);
     }
 
     /** One byte over fields, values and stamps: what two owners compare point by point. */

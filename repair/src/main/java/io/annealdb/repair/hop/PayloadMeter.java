@@ -3,6 +3,7 @@ package io.annealdb.repair.hop;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.HashKey;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.repair.compare.HopMonitor;
@@ -19,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * What a hop sends for given rows, to the byte: encodes them in the chunks that a hop would cut,
@@ -101,7 +104,8 @@ public final class PayloadMeter {
         }
 
         @Override
-        public long copyFiles(Throttle throttle, LongConsumer sent) {
+        public long copyFiles(
+                Optional<Predicate<DigestGrid>> wanted, Throttle throttle, LongConsumer sent) {
             throw new IllegalStateException("no files are copied");
         }
     }

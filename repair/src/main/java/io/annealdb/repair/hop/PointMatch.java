@@ -24,10 +24,12 @@ final class PointMatch {
     private final PointKeys theirs;
     private final int[] ownPoint; // by their point: ours at that time, or -1
     private final PointClass[] classes; // by their point
+    private final boolean[] sameShape; // by their point: whether ours has the same fields
 
     PointMatch(Leaf own, PointKeys theirs) {
         this.own = own;
         this.theirs = theirs;
+        this.sameShape = new boolean[theirs.size()];
         this.ownPoint = new int[theirs.size()];
         this.classes = new PointClass[theirs.size()];
         long[] times = own.keys().times();
@@ -39,17 +41,31 @@ final class PointMatch {
             }
             boolean shared = at < times.length && times[at] == time;
             ownPoint[point] = shared ? at : -1;
-            classes[point] =
-                    shared
-                            ? classOf(own.keys().shapes()[at], theirs.shapes()[point])
-                            : PointClass.UNKNOWN;
+            sameShape[point] = shared && hasSameShape(point);
+            if (sameShape[point]) {
+                classes[point] = PointClass.REST;
+            } else {
+                classes[point] =
+                        shared
+                                ? classOf(own.keys().shapes()[at], theirs.shapes()[point])
+                                : PointClass.UNKNOWN;
+            }
         }
     }
 
+    /** Mostly both shapes are the very ones of the point before. */
+    private boolean hasSameShape(int point) {
+        Shape[] ours = own.keys().shapes();
+        Shape shape = theirs.shapes()[point];
+        boolean repeated =
+                point > 0
+                        && sameShape[point - 1]
+                        && shape == theirs.shapes()[point - 1]
+                        && ours[ownPoint[point]] == ours[ownPoint[point - 1]];
+        return repeated || ours[ownPoint[point]].equals(shape);
+    }
+
     private static PointClass classOf(Shape ours, Shape theirs) {
-        if (ours.equals(theirs)) {
-            return PointClass.REST;
-        }
         long shared = theirs.columns().stream().filter(column -> ours.indexOf(column) >= 0).count();
         if (shared == theirs.size()) {
             return PointClass.REST;
@@ -107,16 +123,9 @@ final class PointMatch {
 
     /** Our values at one of their points, of the fields that they have. */
     CellDigest restDigest(int point) {
-        int mine = ownPoint[point];
-        Shape shape = theirs.shapes()[point];
-        if (own.keys().shapes()[mine].equals(shape)) {
-            return own.digestOfPoint(mine);
-        }
-        CellDigest sum = CellDigest.EMPTY;
-        for (int ordinal : shared(point)) {
-            sum = sum.plus(own.digestOfValue(ordinal));
-        }
-        return sum;
+        return sameShape[point]
+                ? own.digestOfPoint(ownPoint[point])
+                : own.digestOfValues(shared(point));
     }
 
     /**
@@ -192,11 +201,15 @@ final class PointMatch {
     private int[] shared(int point) {
         int mine = ownPoint[point];
         Shape shape = theirs.shapes()[point];
-        boolean same = own.keys().shapes()[mine].equals(shape);
-        return IntStream.range(0, own.fieldCount(mine))
-                .map(field -> own.ordinal(mine, field))
-                .filter(ordinal -> same || shape.indexOf(own.column(ordinal)) >= 0)
-                .toArray();
+        int[] all = new int[own.fieldCount(mine)];
+        for (int field = 0; field < all.length; field++) {
+            all[field] = own.ordinal(mine, field);
+        }
+        return sameShape[point]
+                ? all
+                : IntStream.of(all)
+                        .filter(ordinal -> shape.indexOf(own.column(ordinal)) >= 0)
+                        .toArray();
     }
 
     private void proved(LeafDecision decision, int point) {

@@ -11,7 +11,7 @@ import io.annealdb.repair.ring.Hop;
  * @param pointsSent rows (series and timestamp) sent from source to successor
  * @param valuesSent field values in them
  * @param deletesSent delete records that crossed, either way
- * @param shardCopied the successor had none of the shard and was given the files as they are
+ * @param shardCopied the successor was given files as they are: all, unless the note says otherwise
  * @param metadataBytes of comparison messages, questions and answers
  * @param payloadBytes of encoded rows and of files
  * @param roundTrips questions that were answered
@@ -35,6 +35,10 @@ public record HopReport(
         long pointsPlanned,
         long bytesPlanned,
         String note) {
+
+    /** What the note begins with where only some files were copied. */
+    public static final String SOME_FILES = "missing files copied";
+
     public HopReport {
         if (pointsSent < 0
                 || valuesSent < pointsSent

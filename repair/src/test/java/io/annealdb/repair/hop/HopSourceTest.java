@@ -426,11 +426,14 @@ class HopSourceTest {
     }
 
     @Test
-    void aWholeCopyGetsFilesOnlyIfItHasMissedTheMostOfALargeShard() {
+    void aCopyIsOfferedFilesOnlyIfItIsMissingVeryManyValues() {
         ReplicaHealth whole = ReplicaHealth.WHOLE;
 
         assertThat(HopSource.isFarBehind(whole, whole, 100_000_000, 1_000_000)).isTrue();
-        assertThat(HopSource.isFarBehind(whole, whole, 100_000_000, 60_000_000)).isFalse();
+        assertThat(HopSource.isFarBehind(whole, whole, 100_000_000, 90_000_000)).isFalse();
+        assertThat(HopSource.isFarBehind(whole, ReplicaHealth.MISSING, 100_000_000, 60_000_000))
+                .as("a copy that broke off")
+                .isTrue();
         assertThat(HopSource.isFarBehind(whole, whole, 1_000_000, 0)).isFalse();
         assertThat(HopSource.isFarBehind(ReplicaHealth.MISSING, whole, 100_000_000, 0)).isFalse();
     }

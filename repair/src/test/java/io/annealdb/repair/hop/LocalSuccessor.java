@@ -2,6 +2,7 @@ package io.annealdb.repair.hop;
 
 import io.annealdb.points.Rows;
 import io.annealdb.points.codec.RowsCodec;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.compare.PushSession.PushOutcome;
 import io.annealdb.repair.compare.ShardReplica;
@@ -10,8 +11,10 @@ import io.annealdb.repair.compare.Throttle;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** A successor in the same thread: counts what goes over the wire. */
 public final class LocalSuccessor implements Successor {
@@ -81,7 +84,9 @@ public final class LocalSuccessor implements Successor {
     }
 
     @Override
-    public long copyFiles(Throttle throttle, LongConsumer sent) throws IOException {
+    public long copyFiles(
+            Optional<Predicate<DigestGrid>> wanted, Throttle throttle, LongConsumer sent)
+            throws IOException {
         int chunk = throttle.chunkBytesMax(FILE_BYTES);
         for (int at = 0; at < FILE_BYTES; at += chunk) {
             throttle.beforeSending(chunk);

@@ -5,6 +5,7 @@ import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.points.Delete;
 import io.annealdb.points.ShardId;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.compare.Throttle;
@@ -13,7 +14,9 @@ import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.storage.Shard;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** The successor of a hop, at the other end of a {@link Peer}. */
 final class RemoteSuccessor implements Successor {
@@ -45,10 +48,15 @@ final class RemoteSuccessor implements Successor {
     }
 
     @Override
-    public long copyFiles(Throttle throttle, LongConsumer sent) throws IOException {
+    public long copyFiles(
+            Optional<Predicate<DigestGrid>> wanted, Throttle throttle, LongConsumer sent)
+            throws IOException {
         int chunkBytes = throttle.chunkBytesMax(CHUNK_BYTES);
         try (PinnedFiles pinned = own.pinFiles()) {
-            List<PinnedFile> files = pinned.files();
+            List<PinnedFile> files = wanted.map(pinned::filesWith).orElseGet(pinned::files);
+            if (wanted.isPresent() && files.isEmpty()) {
+                return 0;
+            }
             List<Long> there;
             try {
                 there = peer.filesThere(repairId, shard(), files);

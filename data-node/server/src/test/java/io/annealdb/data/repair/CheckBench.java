@@ -12,6 +12,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.TimeRange;
 import io.annealdb.points.codec.RowsCodec;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.HashKey;
 import io.annealdb.repair.compare.HopMonitor;
@@ -37,7 +38,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -251,7 +254,8 @@ class CheckBench {
         }
 
         @Override
-        public long copyFiles(Throttle throttle, LongConsumer sent) {
+        public long copyFiles(
+                Optional<Predicate<DigestGrid>> wanted, Throttle throttle, LongConsumer sent) {
             throw new AssertionError("nothing is missing");
         }
     }

@@ -62,7 +62,7 @@ function hops(repair) {
     h('p', {}, `Repair ${repair.job}: ${repair.state}`, repair.finished ? ` at ${repair.finished}` : '',
       repair.certified ? ', all owners were equal then. ' : '. ', repair.note),
     repair.hops.length === 0 ? null : table('Hops', ['from', 'to', 'state', 'missing', 'sent', 'of', 'size', ''], repair.hops.map(hop => [
-      hop.from, hop.to, badge(hop.state, { runs: 'warn' }[HOPS[hop.state]] ?? HOPS[hop.state]), hop.shardCopied ? 'the whole copy' : `${number(hop.missing)} points`,
+      hop.from, hop.to, badge(hop.state, { runs: 'warn' }[HOPS[hop.state]] ?? HOPS[hop.state]), hop.shardCopied ? 'whole files' : `${number(hop.missing)} points`,
       ...(hop.shardCopied ? ['files', ''] : [number(hop.sent), number(hop.planned)]), bytes(hop.payloadBytes), hop.note])),
   ].filter(part => part !== null);
 }

@@ -13,6 +13,7 @@ import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.block.MergeHeap;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.testing.Fixture;
@@ -23,11 +24,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -160,6 +163,26 @@ class MergeGroupsTest {
         assertThat(TestEngine.opened(fixture.shard).state.files().files())
                 .map(file -> file.file().summary().rows())
                 .containsExactlyInAnyOrder(20L, 380L, 40L);
+    }
+
+    @Test
+    void manyFilesOfAboutOneSizeAreMergedWithTheirNeighbours() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().mergeBytesMax(12_000).build());
+        storeText(fixture, 1, 0, 8); // the oldest and smallest has other series
+        for (int file = 1; file <= 40; file++) {
+            store(fixture, 30 * file, 30 * file + 15 + fixture.random.nextInt(15));
+            fixture.shard.flush();
+        }
+        LocalShard shard = TestEngine.opened(fixture.shard);
+        shard.compact();
+        List<Long> ends =
+                shard.state.files().files().stream()
+                        .map(file -> file.file().summary())
+                        .filter(file -> file.minTime() > 0)
+                        .sorted(Comparator.comparingLong(FileSummary::minTime))
+                        .flatMap(file -> Stream.of(file.minTime(), file.maxTime()))
+                        .toList();
+        assertThat(ends).hasSizeLessThan(2 * 12).isSorted();
     }
 
     @Test

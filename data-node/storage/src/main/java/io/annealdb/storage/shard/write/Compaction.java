@@ -36,7 +36,7 @@ final class Compaction {
                 merge(inputs.subList(0, count));
                 return true;
             } catch (HeapShortException e) {
-                if (count == 2) { // else without the largest: small files must not pile up
+                if (count == 2) { // else with fewer: small files must not pile up
                     throw e;
                 }
             }

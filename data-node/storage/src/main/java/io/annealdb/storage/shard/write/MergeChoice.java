@@ -4,9 +4,9 @@ import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.state.ShardFile;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Which files of a shard are merged while it is written to. */
@@ -20,9 +20,7 @@ final class MergeChoice {
     /** A file of that size is merged with a smaller one however small that is. */
     private static final long SMALL_BYTES = 1 << 20;
 
-    /**
-     * A file that takes less than this part of a merge's heap will be merged with its neighbours.
-     */
+    /** Files that take more than this part of a merge's heap may never be merged again. */
     private static final int LARGE_PART = 8;
 
     private MergeChoice() {}
@@ -34,15 +32,8 @@ final class MergeChoice {
      * heap has no room for.
      */
     static boolean alike(List<ShardFile> files, EngineOptions options) {
-        long sum = 0;
-        long largest = 0;
-        for (ShardFile file : files) {
-            sum += file.file().bytes();
-            largest = Math.max(largest, file.file().bytes());
-        }
-        return files.size() > 1
-                && sum <= ALL_BYTES_MAX
-                && sum - largest >= largest / 2
+        return areBalanced(files)
+                && bytes(files).getSum() <= ALL_BYTES_MAX
                 && MergeGroups.fit(files, options);
     }
 
@@ -81,12 +72,40 @@ final class MergeChoice {
             sum += file.file().bytes();
             count++;
         }
-        while (count > 1 && !goTogether(sorted.subList(0, count), files, options)) {
-            count--;
-        }
-        return count < 2
+        List<ShardFile> similar = sorted.subList(0, count);
+        List<ShardFile> chosen =
+                count > 1 && goTogether(similar, files, options)
+                        ? similar
+                        : neighbours(similar, files, options);
+        return chosen.isEmpty()
                 ? fitting(sorted.subList(0, Math.min(PAIRED_MAX, sorted.size())), files, options)
-                : sorted.subList(0, count);
+                : chosen;
+    }
+
+    /** Of files that do not all go together, the newest that follow one another in time. */
+    private static List<ShardFile> neighbours(
+            List<ShardFile> some, List<ShardFile> all, EngineOptions options) {
+        List<ShardFile> byTime = some.stream().sorted(MergeGroups.BY_TIME.reversed()).toList();
+        for (int from = 0; from + 1 < byTime.size(); from++) {
+            int to = from + 1;
+            while (to < byTime.size() && goTogether(byTime.subList(from, to + 1), all, options)) {
+                to++;
+            }
+            if (areBalanced(byTime.subList(from, to))) {
+                return byTime.subList(from, to);
+            }
+        }
+        return List.of();
+    }
+
+    /** Whether there are files beside the largest, with half its bytes. */
+    private static boolean areBalanced(List<ShardFile> files) {
+        LongSummaryStatistics bytes = bytes(files);
+        return files.size() > 1 && bytes.getSum() - bytes.getMax() >= bytes.getMax() / 2;
+    }
+
+    private static LongSummaryStatistics bytes(List<ShardFile> files) {
+        return files.stream().mapToLong(file -> file.file().bytes()).summaryStatistics();
     }
 
     /**
@@ -132,23 +151,31 @@ final class MergeChoice {
     }
 
     /**
-     * Whether a large file of the same series lies among some in time, without being one of them.
-     * Their joined blocks would overlap it, and for good if the heap has no room to merge it too.
+     * Whether a file of the same series lies among some in time, without being one of them. Their
+     * joined blocks would overlap it, and for good if either side is too large for a later merge.
      */
     private static boolean skipsAny(
             List<ShardFile> group, List<ShardFile> all, EngineOptions options) {
-        ShardFile first = Collections.min(group, MergeGroups.BY_TIME);
-        ShardFile last = Collections.max(group, MergeGroups.BY_TIME);
-        return all.stream()
-                .anyMatch(
-                        file ->
-                                MergeGroups.BY_TIME.compare(first, file) < 0
-                                        && MergeGroups.BY_TIME.compare(file, last) < 0
-                                        && !group.contains(file)
-                                        && MergeGroups.heapBytes(List.of(file), options)
-                                                > options.mergeBytesMax() / LARGE_PART
-                                        && mayShareSeries(first.file(), file.file())
-                                        && mayShareSeries(last.file(), file.file()));
+        long negligibleBytes = bytes(group).getMin() / 2;
+        for (ShardFile file : all) {
+            if (!group.contains(file)
+                    && file.file().bytes() >= negligibleBytes
+                    && group.stream().anyMatch(member -> continues(member, file))
+                    && group.stream().anyMatch(member -> continues(file, member))
+                    && (areLarge(List.of(file), options) || areLarge(group, options))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean areLarge(List<ShardFile> files, EngineOptions options) {
+        return MergeGroups.heapBytes(files, options) > options.mergeBytesMax() / LARGE_PART;
+    }
+
+    private static boolean continues(ShardFile earlier, ShardFile later) {
+        return MergeGroups.BY_TIME.compare(earlier, later) < 0
+                && mayShareSeries(earlier.file(), later.file());
     }
 
     private static boolean mayShareSeries(BlockFile one, BlockFile other) {

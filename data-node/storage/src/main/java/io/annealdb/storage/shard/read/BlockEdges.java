@@ -46,6 +46,16 @@ final class BlockEdges {
         return row != null || wanted.ascending() ? row : newestCached(series, lanes);
     }
 
+    /**
+     * The same row by reading from that end, where a block is cut or deleted in; null if there is
+     * none.
+     */
+    SeriesColumns read(Candidate series, ScanLanes lanes) {
+        reader.start(lanes.lanes, series.key(), series.id(), wanted);
+        SeriesColumns rows = lanes.next(series.key(), reader, wanted.ascending(), 1);
+        return rows == null ? null : rows.rows(new int[1], 1);
+    }
+
     /** The last row where it is in a cache, without a look at those before it. */
     private SeriesColumns newestCached(Candidate series, ScanLanes lanes) {
         long newest = Long.MIN_VALUE;

@@ -104,7 +104,11 @@ final class SnapshotPart implements ShardView.Part {
 
     private static boolean takesEdge(
             Candidate series, ScanLanes lanes, BlockEdges edges, RowSink sink) {
-        SeriesColumns row = edges == null ? null : edges.first(series, lanes);
+        if (edges == null) {
+            return false;
+        }
+        SeriesColumns row = edges.first(series, lanes);
+        row = row != null ? row : edges.read(series, lanes);
         return row != null && sink.takesEdge(row);
     }
 

@@ -63,7 +63,7 @@ public final class BlockFile extends PinnedFile {
     private static final long OPEN_BYTES = 4 << 10;
 
     /** Its shard keeps an entry for each measurement. */
-    private static final long HEAP_PER_NAME_BYTE = 8;
+    private static final long HEAP_PER_NAME_BYTE = 16;
 
     private final Directory directory;
     private final Directory.ReadFile file;

@@ -6,7 +6,9 @@
  *                        │                      times, stamps: {@link TimeColumn}, {@link IntColumn}
  *                        │                      values: {@link IntColumn}, {@link FloatColumn}, {@link TextColumn}
  *                        └─▶ footer: series, index, statistics, stamps, digest
- *   {@link BlockFile} ─▶ footer in memory
+ *   blocks of a merge: {@link SeriesBlocks} ─▶ {@link BlockTransfer} ─▶ the same writer, without hashing
+ *   {@link BlockFile} ─▶ {@link SeriesTable}, {@link BlockTable}, {@link FileStamps}: in the heap, or in a {@link PageFile}
+ *   {@link BlockCursor} ─▶ the blocks of a series and a time
  *   {@link BlockReader} ─▶ blocks, some at once ─▶ {@link BlockRun}: one block, the columns asked for ─▶ merge
  * </pre>
  *

@@ -7,6 +7,7 @@
  *             │       └─ {@link ScanLanes}: which types of a field; {@link BlockEdges}: without reading blocks
  *             ├─▶ {@link ShardDigest} ─▶ {@link ShardRoots}: sums to be compared, kept up to date
  *             │       └─ {@link RunningSums}: what was counted so far; {@link DirtyCells}: where that may be wrong
+ *             │            corrected for deletes by {@link HiddenSums}, for overwrites by {@link TimeCollisions}, {@link SharedSums}
  *             ├─▶ {@link ShadowCheck}: would a fresh batch stay unseen
  *             └─▶ {@link LocalPins}: the files themselves, for a copy
  * </pre>

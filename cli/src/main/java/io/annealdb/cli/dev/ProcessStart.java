@@ -20,7 +20,7 @@ final class ProcessStart {
         Path stat = Path.of("/proc", Long.toString(pid), "stat");
         try {
             if (Files.exists(stat)) {
-                return Optional.of(ticks(Files.readString(stat)));
+                return ticks(Files.readString(stat));
             }
         } catch (IOException gone) {
             return Optional.empty();
@@ -31,9 +31,12 @@ final class ProcessStart {
                 .map(String::valueOf);
     }
 
-    /** Field 22, clock ticks since boot; the name in field 2 may hold blanks and brackets. */
-    private static String ticks(String stat) {
-        String afterName = stat.substring(stat.lastIndexOf(')') + 2);
-        return afterName.split(" ")[STARTTIME - 3];
+    /**
+     * Field 22, clock ticks since boot; the name in field 2 may hold blanks and brackets. Empty for
+     * a zombie, which Java takes for alive: in a container nobody may reap it.
+     */
+    static Optional<String> ticks(String stat) {
+        String[] fromState = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        return fromState[0].equals("Z") ? Optional.empty() : Optional.of(fromState[STARTTIME - 3]);
     }
 }

@@ -38,6 +38,13 @@ class PidFileTest {
     }
 
     @Test
+    void aKilledProcessThatNobodyHasReapedIsGone() {
+        String stat = "7 (a) Z (b) %s 1 7 7 0 -1 4228108 9 0 0 0 5 2 0 0 20 0 1 0 4711 0 0";
+        assertThat(ProcessStart.ticks(stat.formatted("S"))).contains("4711");
+        assertThat(ProcessStart.ticks(stat.formatted("Z"))).isEmpty();
+    }
+
+    @Test
     void theWriterRemovesIt() throws IOException {
         PidFile.at(file()).write().close();
         assertThat(dir).isEmptyDirectory();

@@ -17,6 +17,9 @@ import org.roaringbitmap.RoaringBitmap;
  */
 record PendingReads(BitSet cells, RoaringBitmap deleted, int deletesCounted) {
 
+    /** To find a series and fetch its block costs as much as summing so many values, at least. */
+    private static final long VALUES_A_SEEK = 1_024;
+
     /** What is to be added to the sums. */
     record Correction(DigestGrid grid, long valuesRead) {}
 
@@ -31,7 +34,7 @@ record PendingReads(BitSet cells, RoaringBitmap deleted, int deletesCounted) {
             HiddenSums hidden = new HiddenSums(snapshot, deletesCounted, geometry);
             index.forEachKey(deleted, hidden::addFiles);
             hidden.correct(grid);
-            values += hidden.valuesRead();
+            values += Math.max(hidden.valuesRead(), VALUES_A_SEEK * deleted.getLongCardinality());
         }
         if (!cells.isEmpty()) {
             emptyCells(grid);

@@ -57,8 +57,12 @@ public record FileSummary(
     /** Whether a delete may hide something of the file. */
     public boolean isReachedBy(Delete delete) {
         return minStamp.compareTo(delete.stamp()) < 0
-                && delete.minTime() <= maxTime
-                && minTime <= delete.maxTime();
+                && overlaps(delete.minTime(), delete.maxTime());
+    }
+
+    /** Whether its times reach into a range, both ends included. */
+    public boolean overlaps(long from, long to) {
+        return minTime <= to && from <= maxTime;
     }
 
     /** A number that tells grids apart without giving their key away. */

@@ -12,7 +12,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.Reference;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -123,23 +122,17 @@ final class PageFile implements Closeable {
         long size = file.size();
         if (size < RecordFile.HEADER_BYTES + Sections.ENTRY_BYTES
                 || !Arrays.equals(
-                        bytesAt(file, 0, RecordFile.HEADER_BYTES), RecordFile.header(format, 0))) {
+                        Sections.bytesAt(file, 0, RecordFile.HEADER_BYTES),
+                        RecordFile.header(format, 0))) {
             throw new MalformedException("it is of another version, or not whole");
         }
-        byte[] end = bytesAt(file, size - Sections.ENTRY_BYTES, Sections.ENTRY_BYTES);
+        byte[] end = Sections.bytesAt(file, size - Sections.ENTRY_BYTES, Sections.ENTRY_BYTES);
         Sections.Place head = Sections.Place.read(new ByteReader(end, 0, end.length));
         if (head.offset() + head.storedBytes() + RecordFile.RECORD_HEAD_BYTES + end.length
                 != size) {
             throw new MalformedException("it is not whole");
         }
         return head.read(file, size).stored();
-    }
-
-    private static byte[] bytesAt(Directory.ReadFile file, long offset, int length)
-            throws IOException {
-        byte[] bytes = new byte[length];
-        file.read(offset, ByteBuffer.wrap(bytes));
-        return bytes;
     }
 
     private PageFile(BlockFile of, String path, Directory.ReadFile file, byte[] headBytes) {
@@ -180,7 +173,7 @@ final class PageFile implements Closeable {
         }
         try {
             long from = offsets[number] + RecordFile.RECORD_HEAD_BYTES;
-            byte[] bytes = bytesAt(file, from, (int) (offsets[number + 1] - from));
+            byte[] bytes = Sections.bytesAt(file, from, (int) (offsets[number + 1] - from));
             if (Sections.crc(bytes) != checksums[number]) {
                 throw new MalformedException("page " + number + " fails its checksum");
             }

@@ -61,8 +61,7 @@ final class Sections {
                     || offset + storedBytes > fileBytes) {
                 throw new MalformedException("a section of the footer lies outside of the file");
             }
-            byte[] stored = new byte[storedBytes];
-            file.read(offset, ByteBuffer.wrap(stored));
+            byte[] stored = bytesAt(file, offset, storedBytes);
             if (Sections.crc(stored) != crc) {
                 throw new MalformedException("a section of the footer fails its checksum");
             }
@@ -71,6 +70,12 @@ final class Sections {
     }
 
     private Sections() {}
+
+    static byte[] bytesAt(Directory.ReadFile file, long offset, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        file.read(offset, ByteBuffer.wrap(bytes));
+        return bytes;
+    }
 
     static Packed pack(byte[] raw) {
         byte[] packed = Zstd.compress(raw, LEVEL);

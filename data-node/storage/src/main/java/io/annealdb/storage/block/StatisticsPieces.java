@@ -72,21 +72,14 @@ final class StatisticsPieces {
             return new byte[0];
         }
         long endAt = section.offset() + section.storedBytes() - END_BYTES;
-        ByteReader end = new ByteReader(bytesAt(file, endAt, END_BYTES), 0, END_BYTES);
+        ByteReader end = new ByteReader(Sections.bytesAt(file, endAt, END_BYTES), 0, END_BYTES);
         int length = end.readInt();
         int crc = end.readInt();
         if (end.readInt() != MAGIC || length < 0 || length > section.storedBytes() - END_BYTES) {
             return new byte[0];
         }
-        byte[] table = bytesAt(file, endAt - length, length);
+        byte[] table = Sections.bytesAt(file, endAt - length, length);
         return Sections.crc(table) == crc ? table : new byte[0];
-    }
-
-    private static byte[] bytesAt(Directory.ReadFile file, long offset, int length)
-            throws IOException {
-        byte[] bytes = new byte[length];
-        file.read(offset, ByteBuffer.wrap(bytes));
-        return bytes;
     }
 
     int count() {

@@ -265,7 +265,7 @@ final class RunningSums {
             sharedBlocksLeft -= blocksAmong(snapshot, series, rows);
             shared(snapshot).merge(series, rows, added);
         } else {
-            dirty.mark(rows, GridGeometry.bucket(sum.hash().series(series.key())));
+            dirty.mark(rows, dirty.bucketOf(series.key()));
         }
     }
 
@@ -375,7 +375,7 @@ final class RunningSums {
             Snapshot snapshot, CachedSeries series, SeriesReader.Wanted reach, HiddenSums hidden) {
         List<CacheRuns> counted = SharedSums.counted(snapshot, series.key(), reach);
         if (counted.stream().anyMatch(rows -> collisions.meet(series.id(), rows))) {
-            int bucket = GridGeometry.bucket(sum.hash().series(series.key()));
+            int bucket = dirty.bucketOf(series.key());
             counted.forEach(rows -> dirty.mark(rows, bucket));
         } else if (!counted.isEmpty()) {
             hidden.addCached(series, counted, reach);

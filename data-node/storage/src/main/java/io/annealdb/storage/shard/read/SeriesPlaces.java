@@ -3,7 +3,6 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
-import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.shard.state.Snapshot;
 import org.roaringbitmap.RoaringBitmap;
@@ -81,8 +80,7 @@ final class SeriesPlaces {
      * call.
      */
     BlockCursor blocks(int file, long from, long to) {
-        FileSummary summary = files[file].summary();
-        boolean inTime = summary.minTime() <= to && from <= summary.maxTime();
+        boolean inTime = files[file].summary().overlaps(from, to);
         return cursors[file].select(inTime ? places[file] : -1, from, to);
     }
 

@@ -81,8 +81,7 @@ final class TimeCollisions {
         long[] times = null;
         for (int file = 0; file < readers.size(); file++) {
             BlockFile stored = readers.get(file).file();
-            if (stored.summary().maxTime() < rows.minTime()
-                    || rows.maxTime() < stored.summary().minTime()) {
+            if (!stored.summary().overlaps(rows.minTime(), rows.maxTime())) {
                 continue;
             }
             BlockCursor near = stored.blocksOf(id, rows.minTime(), rows.maxTime());

@@ -58,10 +58,7 @@ final class ForgottenValues {
         return !witnesses.isEmpty()
                 && witnesses.get(0).files.stream()
                         .map(named -> named.file().summary())
-                        .anyMatch(
-                                named ->
-                                        named.minTime() <= file.maxTime()
-                                                && file.minTime() <= named.maxTime());
+                        .anyMatch(named -> named.overlaps(file.minTime(), file.maxTime()));
     }
 
     /** Of how many points a value was left out. */

@@ -121,11 +121,11 @@ public final class BlockReader {
     }
 
     /**
-     * The table that has the stamps of a block.
+     * The table that has the stamps of a block's rows {@code [from, to)}.
      *
      * @param numbers in the file; replaced by those in that table
      */
-    StampTable stampsOf(int[] numbers) {
+    StampTable stampsOf(int[] numbers, int from, int to) {
         if (!counted || !file.stamps().areMany()) {
             checkStamps(numbers, stamps().size());
             return stamps();
@@ -134,7 +134,7 @@ public final class BlockReader {
             pagedStamps = file.stamps().table();
         }
         checkStamps(numbers, pagedStamps.rows());
-        return FileStamps.pick(pagedStamps, numbers);
+        return FileStamps.pick(pagedStamps, numbers, from, to);
     }
 
     private static void checkStamps(int[] numbers, int count) {

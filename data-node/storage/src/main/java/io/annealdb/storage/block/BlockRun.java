@@ -77,10 +77,10 @@ final class BlockRun extends Run {
     }
 
     @Override
-    protected void loadStamps() {
+    protected void loadStamps(int from, int to) {
         try {
             stamps = decoder.stamps();
-            stampTable = reader.stampsOf(stamps);
+            stampTable = reader.stampsOf(stamps, from, to);
         } catch (MalformedException e) {
             throw file.damagedBlock(block, e);
         }

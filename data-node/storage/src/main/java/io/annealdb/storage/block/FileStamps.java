@@ -144,13 +144,13 @@ final class FileStamps implements Closeable {
     }
 
     /**
-     * Makes a table of some stamps alone.
+     * Makes a table of the stamps at {@code [from, to)} alone.
      *
      * @param numbers in the file; replaced by those in the result
      */
-    static StampTable pick(IndexTable table, int[] numbers) {
-        StampTable picked = new StampTable(numbers.length);
-        for (int i = 0; i < numbers.length; i++) {
+    static StampTable pick(IndexTable table, int[] numbers, int from, int to) {
+        StampTable picked = new StampTable(to - from);
+        for (int i = from; i < to; i++) {
             Stretch[] page = table.page(numbers[i] >>> Stretch.LENGTH_BITS).columns();
             int row = numbers[i] & Stretch.LENGTH - 1;
             numbers[i] =

@@ -42,7 +42,7 @@ final class CacheRun extends Run {
     }
 
     @Override
-    protected void loadStamps() {
+    protected void loadStamps(int from, int to) {
         stamps = new int[places.length];
         stampNumbers(cache, places, stamps);
         stampTable = cache.stamps();

@@ -79,6 +79,11 @@ public abstract class Run {
     /** How many rows there are; known without loading them. */
     public abstract int rows();
 
+    /** How many lanes each row has a value in. */
+    public final int width() {
+        return feed.size();
+    }
+
     /** The times that are left of a loaded run, in the order of the merge. */
     public final long[] times(boolean ascending) {
         long[] times = left(keys);
@@ -142,8 +147,10 @@ public abstract class Run {
      */
     protected abstract void loadColumn(int place, int rows);
 
-    /** Fills stamps and their table, in ascending order of time. */
-    protected abstract void loadStamps();
+    /**
+     * Fills stamps and their table, in ascending order of time; at least rows {@code [from, to)}.
+     */
+    protected abstract void loadStamps(int from, int to);
 
     /** Loads times and values, and cuts them to {@code [from, to]}. */
     final void open(boolean ascending, long from, long to) {
@@ -185,7 +192,7 @@ public abstract class Run {
     /** Loads the stamps of an open run, unless it has them. */
     final void openStamps() {
         if (stamps == null) {
-            loadStamps();
+            loadStamps(descending ? decoded - size : at, descending ? decoded - at : size);
             for (int i = 0, j = decoded - 1; descending && i < j; i++, j--) {
                 int kept = stamps[i];
                 stamps[i] = stamps[j];

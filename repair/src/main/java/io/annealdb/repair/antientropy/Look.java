@@ -6,6 +6,7 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.repair.owner.OwnerRoot;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,6 +33,12 @@ record Look(Instant at, SortedMap<NodeId, ShardRoot> roots, boolean atR, long by
         }
         boolean known = closed != 0 && !areEqual(all) && atR.size() == all.size();
         return new Look(at, known ? atR : all, known, bytes);
+    }
+
+    Look without(Set<NodeId> owners) {
+        SortedMap<NodeId, ShardRoot> others = new TreeMap<>(roots);
+        others.keySet().removeAll(owners);
+        return new Look(at, others, atR, bytes);
     }
 
     /** Whether all that answered had one root. */

@@ -6,6 +6,7 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.repair.job.ShardCertificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,7 +19,8 @@ import java.util.Set;
  * @param certificate its newest certificate, if its owners are those of the certificate
  * @param debt a living owner is known to lack something of it
  * @param troubled a living owner has lost its copy or a part of it
- * @param hintsWait hints wait for a living owner: they may explain a difference
+ * @param hintBytes by living owner that hints wait for, of whatever shard: they may explain a
+ *     difference
  * @param suspected a node has heard by rumour that another copy differs from its own
  * @param busy a job, of whatever kind, is to repair it
  */
@@ -30,12 +32,17 @@ public record ShardFacts(
         Optional<ShardCertificate> certificate,
         boolean debt,
         boolean troubled,
-        boolean hintsWait,
+        Map<NodeId, Long> hintBytes,
         boolean suspected,
         boolean busy) {
     public ShardFacts {
         owners = List.copyOf(owners);
         living = Set.copyOf(living);
+        hintBytes = Map.copyOf(hintBytes);
+    }
+
+    long allHintBytes() {
+        return hintBytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     boolean allLive() {

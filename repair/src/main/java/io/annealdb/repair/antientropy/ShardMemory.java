@@ -39,11 +39,12 @@ record ShardMemory(
         long ownerEpoch,
         Set<NodeId> living,
         OptionalLong bytes,
+        HintProgress hints,
         Optional<Instant> equalBy) {
     /** Under steady load owners never stand still: after so many looks the ring finds out. */
     private static final int STRIKES_MAX = 3;
 
-    /** Hints explain a difference for so many check intervals, no longer. */
+    /** Hints explain a difference until they have not shrunk for so many check intervals. */
     private static final int HINTS_INTERVALS_MAX = 10;
 
     /**
@@ -82,6 +83,7 @@ record ShardMemory(
                 0,
                 Set.of(),
                 OptionalLong.empty(),
+                HintProgress.NONE,
                 Optional.empty());
     }
 
@@ -93,13 +95,15 @@ record ShardMemory(
         boolean newLoss = trouble && troubledSince.isEmpty();
         boolean sameOwners = ownerEpoch == facts.ownerEpoch() && living.equals(facts.living());
         boolean promiseStands = sameOwners && !newLoss && !(helped && !trouble);
+        // A ring would send what the hints bring as well.
+        boolean awaitsHints = returned && facts.allHintBytes() > 0;
         return new ShardMemory(
                 checked,
                 equalRoot,
                 notAfter(equalSince, now),
                 suspicion,
                 strikes,
-                standing,
+                standing && !awaitsHints,
                 trouble ? Optional.of(notAfter(troubledSince.orElse(now), now)) : Optional.empty(),
                 returned || helped && !trouble ? Attempts.NONE : repair,
                 returned || facts.certifiedSince(certifying.last) && !facts.certifiedAfter(now)
@@ -108,6 +112,7 @@ record ShardMemory(
                 facts.ownerEpoch(),
                 facts.living(),
                 bytes,
+                (returned ? HintProgress.NONE : hints).after(facts.allHintBytes(), now),
                 promiseStands ? equalBy : Optional.empty());
     }
 
@@ -131,6 +136,7 @@ record ShardMemory(
                 ownerEpoch,
                 living,
                 bytes,
+                hints,
                 equalBy);
     }
 
@@ -152,19 +158,24 @@ record ShardMemory(
                     ownerEpoch,
                     living,
                     OptionalLong.of(look.bytes()),
+                    HintProgress.NONE,
                     troubledSince.isEmpty() ? Optional.empty() : equalBy);
         }
         Look first = suspicion.filter(earlier -> !earlier.at().isAfter(look.at())).orElse(look);
         boolean later = !look.at().isBefore(first.at().plus(settings.standing()));
         boolean same = look.differsAs(first);
         int struck = !later || same ? strikes : strikes + 1;
+        Set<NodeId> hinted = facts.hintBytes().keySet();
         boolean explained =
-                facts.hintsWait()
+                !hinted.isEmpty()
+                        && !look.without(hinted).differsAs(first.without(hinted))
                         && look.at()
                                 .isBefore(
-                                        equalSince.plus(
-                                                settings.checkInterval()
-                                                        .multipliedBy(HINTS_INTERVALS_MAX)));
+                                        hints.shrunk()
+                                                .plus(
+                                                        settings.checkInterval()
+                                                                .multipliedBy(
+                                                                        HINTS_INTERVALS_MAX)));
         boolean stands = later && !explained && (same || struck >= STRIKES_MAX);
         return new ShardMemory(
                 look.at(),
@@ -179,6 +190,7 @@ record ShardMemory(
                 ownerEpoch,
                 living,
                 OptionalLong.of(look.bytes()),
+                hints,
                 equalBy);
     }
 
@@ -197,6 +209,7 @@ record ShardMemory(
                 ownerEpoch,
                 living,
                 bytes,
+                hints,
                 equalBy);
     }
 
@@ -215,6 +228,7 @@ record ShardMemory(
                 ownerEpoch,
                 living,
                 bytes,
+                hints,
                 latest);
     }
 

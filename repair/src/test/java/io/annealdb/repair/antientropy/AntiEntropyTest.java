@@ -219,10 +219,48 @@ class AntiEntropyTest {
     @Test
     void waitingHintsExplainADifferenceButNotForEver() throws Exception {
         cluster.write(cluster.shard(7), 99, 1, 2);
-        cluster.hintsWait = true;
+        cluster.hintBytes = 1_000;
         pass(500);
         assertThat(cluster.started).isEmpty();
         pass(200);
+        assertThat(cluster.started).containsExactly("owners differ: 7");
+    }
+
+    @Test
+    void hintsExplainADifferenceAsLongAsTheyShrink() throws Exception {
+        cluster.write(cluster.shard(7), 99, 1, 2);
+        for (cluster.hintBytes = 1_000; cluster.hintBytes > 100; cluster.hintBytes -= 100) {
+            pass(300);
+        }
+        assertThat(cluster.started).isEmpty();
+        for (int i = 0; i < 7; i++) {
+            cluster.hintBytes = 100 + i % 2;
+            pass(100);
+        }
+        assertThat(cluster.started).containsExactly("owners differ: 7");
+    }
+
+    @Test
+    void hintsExplainNoDifferenceBetweenOtherOwners() throws Exception {
+        cluster.write(cluster.shard(7), 99, 1);
+        cluster.hintBytes = 1_000;
+        pass(90);
+        assertThat(cluster.started).containsExactly("owners differ: 7");
+    }
+
+    @Test
+    void anOwnerThatReturnsAfterHoursTakesItsHintsBeforeARing() throws Exception {
+        ShardId shard = cluster.shard(7);
+        pass(90);
+        cluster.dead.add(new NodeId(3));
+        cluster.write(shard, 99, 1, 2);
+        cluster.hintBytes = 1_000;
+        pass(7_200);
+        cluster.dead.clear();
+        pass(500);
+        assertThat(cluster.started).isEmpty();
+        cluster.hintBytes = 0;
+        pass(30);
         assertThat(cluster.started).containsExactly("owners differ: 7");
     }
 

@@ -42,7 +42,7 @@ final class WatchedCluster implements ClusterWatch, BackgroundJobs {
     final Set<ShardId> stood = new TreeSet<>();
     boolean enabled = true;
     boolean mayRun = true;
-    boolean hintsWait;
+    long hintBytes; // for the third owner
 
     /** Writes reach each owner between any two looks; what is at or below R does not change. */
     boolean written;
@@ -131,7 +131,9 @@ final class WatchedCluster implements ClusterWatch, BackgroundJobs {
                                         Optional.ofNullable(certificates.get(shard)),
                                         debts.contains(shard),
                                         lost.contains(shard),
-                                        hintsWait,
+                                        hintBytes == 0 || dead.contains(OWNERS.get(2))
+                                                ? Map.of()
+                                                : Map.of(OWNERS.get(2), hintBytes),
                                         suspected.contains(shard),
                                         busy.contains(shard)))
                 .toList();

@@ -8,7 +8,6 @@ import io.annealdb.meta.liveness.LivenessTable;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.DebtProto;
-import io.annealdb.proto.HintQueueProto;
 import io.annealdb.proto.NodeQueuesProto;
 import io.annealdb.proto.ShardHealthProto;
 import io.annealdb.proto.ShardRootProto;
@@ -22,8 +21,10 @@ import io.annealdb.repair.owner.PendingAnswer;
 import io.annealdb.repair.owner.RootsQuestion;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -84,7 +85,9 @@ public final class LeaderWatch implements ClusterWatch {
                         .filter(known -> known.ownerEpoch() == place.shard().ownerEpoch()),
                 live.stream().anyMatch(owner -> trouble.debts().contains(new Copy(shard, owner))),
                 live.stream().anyMatch(owner -> trouble.lost().contains(new Copy(shard, owner))),
-                live.stream().anyMatch(trouble.awaited()::contains),
+                live.stream()
+                        .filter(trouble.hintBytes()::containsKey)
+                        .collect(Collectors.toMap(owner -> owner, trouble.hintBytes()::get)),
                 trouble.suspected().contains(shard),
                 busy.contains(shard));
     }
@@ -116,15 +119,15 @@ public final class LeaderWatch implements ClusterWatch {
      *
      * @param debts copies that are known to lack something
      * @param lost copies that are missing or damaged
-     * @param awaited nodes for which hints wait
+     * @param hintBytes by the node that they wait for
      * @param suspected shards of which living nodes have heard that copies differ
      */
     private record Trouble(
-            Set<Copy> debts, Set<Copy> lost, Set<NodeId> awaited, Set<ShardId> suspected) {
+            Set<Copy> debts, Set<Copy> lost, Map<NodeId, Long> hintBytes, Set<ShardId> suspected) {
         static Trouble of(List<NodeQueuesProto> told, Set<NodeId> living) {
             Set<Copy> debts = new HashSet<>();
             Set<Copy> lost = new HashSet<>();
-            Set<NodeId> awaited = new HashSet<>();
+            Map<NodeId, Long> hintBytes = new HashMap<>();
             Set<ShardId> suspected = new HashSet<>();
             for (NodeQueuesProto node : told) {
                 for (DebtProto debt : node.getDebtsList()) {
@@ -145,13 +148,16 @@ public final class LeaderWatch implements ClusterWatch {
                     node.getHintsList().stream()
                             .filter(queue -> queue.getBytes() > 0)
                             .filter(queue -> queue.getForNode() > 0) // 0: no group, so no owner yet
-                            .map(HintQueueProto::getForNode)
-                            .map(NodeId::new)
-                            .forEach(awaited::add);
+                            .forEach(
+                                    queue ->
+                                            hintBytes.merge(
+                                                    new NodeId(queue.getForNode()),
+                                                    queue.getBytes(),
+                                                    Long::sum));
                     node.getSuspectedList().forEach(id -> suspected.add(new ShardId(id)));
                 }
             }
-            return new Trouble(debts, lost, awaited, suspected);
+            return new Trouble(debts, lost, hintBytes, suspected);
         }
     }
 }

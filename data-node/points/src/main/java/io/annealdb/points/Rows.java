@@ -353,7 +353,18 @@ public final class Rows {
                     });
         }
 
+        /** Stamps that ascend, as those of one series do, are not hashed. */
         public int stamp(Stamp stamp) {
+            if (stampIndex.isEmpty()) {
+                int order = stamps.isEmpty() ? 1 : stamp.compareTo(stamps.get(stamps.size() - 1));
+                if (order > 0) {
+                    stamps.add(stamp);
+                }
+                if (order >= 0) {
+                    return stamps.size() - 1;
+                }
+                stamps.forEach(each -> stampIndex.put(each, stampIndex.size()));
+            }
             return stampIndex.computeIfAbsent(
                     stamp,
                     s -> {

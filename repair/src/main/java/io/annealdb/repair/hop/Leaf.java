@@ -157,6 +157,19 @@ final class Leaf {
         return rowStart[row];
     }
 
+    int row(int ordinal) {
+        return rowOf[ordinal];
+    }
+
+    /** The ordinal after those of all rows that have the time of a value. */
+    int endOfPoint(int ordinal) {
+        int row = rowOf[ordinal] + 1;
+        while (row < rows.size() && rows.time(row) == rows.time(row - 1)) {
+            row++;
+        }
+        return row < rows.size() ? rowStart[row] : rowOf.length;
+    }
+
     Shape.Column column(int ordinal) {
         int row = rowOf[ordinal];
         return rows.shape(row).columns().get(ordinal - rowStart[row]);

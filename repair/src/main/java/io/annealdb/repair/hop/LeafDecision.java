@@ -18,6 +18,10 @@ final class LeafDecision {
 
     static LeafDecision all(Leaf leaf) {
         LeafDecision decision = new LeafDecision();
+        if (leaf.hiddenTimes().length == 0) {
+            decision.missing.set(0, leaf.valueCount());
+            return decision;
+        }
         for (int point = 0; point < leaf.size(); point++) {
             for (int field = 0; field < leaf.fieldCount(point); field++) {
                 decision.missing.set(leaf.ordinal(point, field));
@@ -58,19 +62,27 @@ final class LeafDecision {
 
     /** The same in numbers; a point counts as missing if any of its values does. */
     HopFound counted(Leaf leaf) {
-        long missingPoints = 0;
-        long stalePoints = 0;
-        for (int point = 0; point < leaf.size(); point++) {
-            boolean lacks = false;
-            boolean loses = false;
-            for (int field = 0; field < leaf.fieldCount(point); field++) {
-                lacks |= missing.get(leaf.ordinal(point, field));
-                loses |= stale.get(leaf.ordinal(point, field));
-            }
-            missingPoints += lacks ? 1 : 0;
-            stalePoints += loses && !lacks ? 1 : 0;
-        }
+        long missingPoints = points(leaf, missing);
+        long stalePoints = stale.isEmpty() ? 0 : points(leaf, sent()) - missingPoints;
         return new HopFound(missingPoints, missing.cardinality(), stalePoints, 0);
+    }
+
+    private static long points(Leaf leaf, BitSet values) {
+        long points = 0;
+        for (int at = values.nextSetBit(0); at >= 0; at = values.nextSetBit(leaf.endOfPoint(at))) {
+            points++;
+        }
+        return points;
+    }
+
+    /** Missing and stale values; not to be changed. */
+    BitSet sent() {
+        if (stale.isEmpty()) {
+            return missing;
+        }
+        BitSet both = (BitSet) missing.clone();
+        both.or(stale);
+        return both;
     }
 
     boolean sends(int ordinal) {

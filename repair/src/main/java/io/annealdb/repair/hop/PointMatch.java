@@ -213,6 +213,12 @@ final class PointMatch {
     }
 
     private void proved(LeafDecision decision, int point) {
+        if (sameShape[point]) {
+            for (int field = 0; field < own.fieldCount(ownPoint[point]); field++) {
+                decision.missing().clear(own.ordinal(ownPoint[point], field));
+            }
+            return;
+        }
         for (int ordinal : shared(point)) {
             decision.missing().clear(ordinal);
         }

@@ -11,7 +11,7 @@ import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.job.HopPhase;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,9 @@ final class RowSender implements Findings, Closeable {
     private PushSession session; // null until the first chunk
     private Rows.Builder chunk = Rows.builder();
     private SeriesKey chunkSeries; // of the chunk's last row; null before the first
+    private Shape chunkShape; // the same
+    private int seriesIndex;
+    private int shapeIndex;
     private long chunkBytes;
     private long chunkPoints;
     private long chunkValues;
@@ -43,61 +46,62 @@ final class RowSender implements Findings, Closeable {
 
     @Override
     public void found(Leaf leaf, LeafDecision decision) throws IOException {
-        Rows rows = leaf.rows();
-        for (int row = 0; row < rows.size(); ) {
-            boolean any = false;
-            int end = row;
-            while (end < rows.size() && rows.time(end) == rows.time(row)) {
-                any |= add(leaf, end++, decision);
+        BitSet sent = decision.sent();
+        for (int at = sent.nextSetBit(0); at >= 0; ) {
+            for (int end = leaf.endOfPoint(at); at >= 0 && at < end; ) {
+                at = sent.nextSetBit(add(leaf, leaf.row(at), sent));
             }
-            row = end;
-            if (any) {
-                chunkPoints++;
-                if (chunkBytes >= throttle.chunkBytesMax(CHUNK_BYTES)) {
-                    flush();
-                }
+            chunkPoints++;
+            if (chunkBytes >= throttle.chunkBytesMax(CHUNK_BYTES)) {
+                flush();
             }
         }
     }
 
-    private boolean add(Leaf leaf, int row, LeafDecision decision) {
+    /** Adds the values of a row that are sent; returns the ordinal after the row. */
+    private int add(Leaf leaf, int row, BitSet sent) {
         Rows rows = leaf.rows();
         Shape shape = rows.shape(row);
-        List<Integer> picked = new ArrayList<>(shape.size());
+        int first = leaf.firstOrdinal(row);
+        enter(leaf.series(), sentColumns(shape, sent, first));
+        chunk.row(seriesIndex, rows.time(row), shapeIndex, chunk.stamp(rows.stamp(row)));
         for (int column = 0; column < shape.size(); column++) {
-            if (decision.sends(leaf.firstOrdinal(row) + column)) {
-                picked.add(column);
+            if (sent.get(first + column)) {
+                long bits = rows.bits(row, column);
+                if (shape.type(column) == FieldType.STRING) {
+                    byte[] text = rows.text(bits);
+                    bits = chunk.text(text);
+                    chunkBytes += text.length;
+                }
+                chunk.value(bits);
             }
         }
-        if (picked.isEmpty()) {
-            return false;
-        }
-        if (picked.size() < shape.size()) {
-            List<Shape.Column> columns = picked.stream().map(shape.columns()::get).toList();
-            shape = shapes.computeIfAbsent(columns, Shape::new);
-        }
-        if (!leaf.series().equals(chunkSeries)) {
-            chunkSeries = leaf.series();
-            chunkBytes += chunkSeries.bytes().length;
-        }
-        chunk.row(
-                chunk.series(leaf.series()),
-                rows.time(row),
-                chunk.shape(shape),
-                chunk.stamp(rows.stamp(row)));
-        chunkBytes += ROW_BYTES;
-        for (int i = 0; i < picked.size(); i++) {
-            long bits = rows.bits(row, picked.get(i));
-            if (shape.type(i) == FieldType.STRING) {
-                byte[] text = rows.text(bits);
-                bits = chunk.text(text);
-                chunkBytes += text.length;
+        chunkBytes += ROW_BYTES + VALUE_BYTES * chunkShape.size();
+        chunkValues += chunkShape.size();
+        return first + shape.size();
+    }
+
+    private Shape sentColumns(Shape shape, BitSet sent, int first) {
+        for (int column = 0; column < shape.size(); column++) {
+            if (!sent.get(first + column)) {
+                BitSet some = sent.get(first, first + shape.size());
+                return shapes.computeIfAbsent(
+                        some.stream().mapToObj(shape.columns()::get).toList(), Shape::new);
             }
-            chunk.value(bits);
-            chunkBytes += VALUE_BYTES;
         }
-        chunkValues += picked.size();
-        return true;
+        return shape;
+    }
+
+    private void enter(SeriesKey series, Shape shape) {
+        if (!series.equals(chunkSeries)) {
+            chunkSeries = series;
+            seriesIndex = chunk.series(series);
+            chunkBytes += series.bytes().length;
+        }
+        if (shape != chunkShape) {
+            chunkShape = shape;
+            shapeIndex = chunk.shape(shape);
+        }
     }
 
     private void flush() throws IOException {
@@ -115,6 +119,7 @@ final class RowSender implements Findings, Closeable {
         meter.rowsSent(chunkPoints, chunkValues, bytes.length);
         chunk = Rows.builder();
         chunkSeries = null;
+        chunkShape = null;
         chunkBytes = 0;
         chunkPoints = 0;
         chunkValues = 0;

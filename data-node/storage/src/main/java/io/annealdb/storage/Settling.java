@@ -43,6 +43,9 @@ public interface Settling {
      */
     CellSet openCells(long hlc);
 
+    /** Likewise, the cells that may hold a value stamped at or below that clock value. */
+    CellSet cellsUpTo(long hlc);
+
     /**
      * Remembers what this owner told a ring behind a fence at R, for {@link #adopt(long, ShardRoot,
      * CellSet)}. The last answer to a repair counts, and those to the last few repairs.

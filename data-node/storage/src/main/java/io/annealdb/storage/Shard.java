@@ -138,6 +138,9 @@ public interface Shard {
      */
     DigestGrid digest() throws IOException;
 
+    /** {@link #view()} and {@link #digest()} of one moment, also while the shard is written to. */
+    SummedView summedView() throws IOException;
+
     /** {@link #digest()} with {@link #deletes()}, as one value. */
     ShardRoot root() throws IOException;
 

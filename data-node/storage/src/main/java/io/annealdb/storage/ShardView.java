@@ -6,7 +6,10 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
+import io.annealdb.points.digest.CellDigest;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import java.io.Closeable;
@@ -46,11 +49,24 @@ public interface ShardView extends ShardContent, Closeable {
      */
     long outdatedBytes();
 
-    /** The sum of each series with a value in that cell, or in the subcells of a narrowed one. */
-    SeriesSums seriesSums(int window, int bucket);
+    /**
+     * The sum of each series with a value in these slices of a cell, or of the subcells of a
+     * narrowed one.
+     */
+    SeriesSums seriesSums(int window, int bucket, SliceSet slices);
 
-    /** Sums by subcell; empty if the shard is small, or they are not at hand. */
-    Optional<SubcellSums> subcellSums();
+    /** What the same series come to together in each slice of the window. */
+    List<CellDigest> sliceSums(int window, int bucket);
+
+    /** The series of a cell, sorted by key; much cheaper than their sums. */
+    List<SeriesCount> seriesCounts(int window, int bucket);
+
+    /**
+     * Sums by subcell; empty if the shard is small, or they are not at hand.
+     *
+     * @param windows a bit for each whose sums are needed; those of the others mean nothing
+     */
+    Optional<SubcellSums> subcellSums(long windows);
 
     /**
      * From here on {@link #seriesSums} gives of a cell the series of these subcells alone. Only a

@@ -3,10 +3,13 @@ package io.annealdb.repair.compare;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import java.io.Closeable;
@@ -19,7 +22,7 @@ import java.util.Optional;
  * unchanged shard cost no read.
  */
 public interface ReplicaSnapshot extends Closeable {
-    /** Sums of the cells; shared, not to be changed. */
+    /** Sums of the cells, of the very values that are read here; shared, not to be changed. */
     DigestGrid digest() throws IOException;
 
     /** How far this copy has settled with other owners. */
@@ -36,11 +39,21 @@ public interface ReplicaSnapshot extends Closeable {
      */
     List<Delete> deletes(SettledCells others) throws IOException;
 
-    /** The sum of each series with a value in that cell; reads that cell's blocks. */
-    SeriesSums seriesSums(int window, int bucket) throws IOException;
+    /** The sum of each series with a value in these slices of a cell; reads their blocks. */
+    SeriesSums seriesSums(int window, int bucket, SliceSet slices) throws IOException;
 
-    /** Sums by subcell, of a shard with very many series; empty if they are not at hand. */
-    Optional<SubcellSums> subcellSums() throws IOException;
+    /** What the same series come to together in each slice of the window. */
+    List<CellDigest> sliceSums(int window, int bucket) throws IOException;
+
+    /** The series of a cell, sorted by key; much cheaper than their sums. */
+    List<SeriesCount> seriesCounts(int window, int bucket) throws IOException;
+
+    /**
+     * Sums by subcell, of a shard with very many series; empty if they are not at hand.
+     *
+     * @param windows a bit for each whose sums are needed; those of the others mean nothing
+     */
+    Optional<SubcellSums> subcellSums(long windows) throws IOException;
 
     /**
      * From here on {@link #seriesSums} may leave out series that are in none of these subcells.

@@ -1,12 +1,15 @@
 package io.annealdb.repair.hop;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.message.Answer;
@@ -28,15 +31,34 @@ import java.util.Optional;
  * chunks, however they were found, which a preview relies on.
  */
 final class ContentExchange {
+    /**
+     * Of a batch, unless one cell has more: the successor reads them within the deadline of one
+     * call.
+     */
+    private static final long BATCH_VALUES = 1 << 24;
+
     private record Differing(Cell cell, CellDigest own, Answer.Sum theirs) {}
 
     private final ReplicaSnapshot snapshot;
     private final HopTalk talk;
     private final HopMeter meter;
     private final int salt;
-    private final LeafExchange leaves;
+    private final LeafReader reader;
+    private final Findings findings;
+    private final boolean exact;
+    private final List<Delete> ownOnly;
     private final InOrder inOrder = new InOrder();
-    private final SeriesExchange bySeries;
+
+    // The batch: cells that are compared together, all in the same slices.
+    private final List<SeriesExchange.CellSeries> batch = new ArrayList<>();
+    private SliceSet slices = SliceSet.ALL;
+    private SeriesExchange bySeries;
+    private long batchSeries;
+    private long batchValues;
+    private long batchExpected;
+
+    /** Values still to be sent, about, those of the batch included. */
+    private long expected;
 
     /**
      * @param exact whether nothing may be found that the successor has, and its stamps are wanted;
@@ -59,63 +81,112 @@ final class ContentExchange {
         this.talk = talk;
         this.meter = meter;
         this.salt = salt;
-        LeafReader reader = new LeafReader(snapshot, grid, hash, findings, theirsOnly);
-        this.leaves = new LeafExchange(reader, talk, findings, exact, ownOnly, salt);
+        this.reader = new LeafReader(snapshot, grid, hash, findings, theirsOnly);
+        this.findings = findings;
+        this.exact = exact;
+        this.ownOnly = ownOnly;
         this.bySeries = new SeriesExchange(talk, meter, inOrder, exact, salt);
     }
 
-    void run(Answer.ContentDiffers sums) throws IOException {
-        List<Differing> differing = differingCells(sums);
+    void run(Answer.ContentDiffers sums, CellSet among, SliceExchange.Thresholds slicing)
+            throws IOException {
+        List<Differing> differing =
+                Each.filter(
+                        differingCells(sums),
+                        each -> among.contains(each.cell.window(), each.cell.bucket()));
         if (sums.subcells()) {
             differing = narrowed(differing);
         }
-        long expected = differing.stream().mapToLong(ContentExchange::expected).sum();
-        List<SeriesExchange.CellSeries> batch = new ArrayList<>();
-        long series = 0;
-        long expectedOfBatch = 0;
-        for (Differing each : differing) {
-            meter.expectValues(expected);
-            SeriesExchange.CellSeries own = series(each.cell);
-            if (series > 0 && series + own.sums().size() > SeriesExchange.BATCH_SERIES) {
-                compare(batch);
-                expected -= expectedOfBatch;
-                series = 0;
-                expectedOfBatch = 0;
-            }
-            if (each.theirs.values() == 0) {
-                own.forEachKey(key -> inOrder.lacking(each.cell, key));
-            } else {
-                batch.add(own);
-            }
-            series += own.sums().size();
-            expectedOfBatch += expected(each);
+        expected = differing.stream().mapToLong(ContentExchange::expected).sum();
+        for (int window = 0; window < GridGeometry.WINDOWS; window++) {
+            addWindow(window, differing, slicing);
         }
-        meter.expectValues(expected);
-        compare(batch);
-        meter.expectValues(0);
+        compareBatch();
     }
 
-    private void compare(List<SeriesExchange.CellSeries> batch) throws IOException {
+    private void addWindow(int window, List<Differing> differing, SliceExchange.Thresholds slicing)
+            throws IOException {
+        List<Differing> cells = Each.filter(differing, each -> each.cell.window() == window);
+        SliceExchange bySlice = new SliceExchange(snapshot, talk, slicing, cells.size(), salt);
+        for (Differing each : cells) {
+            meter.expectValues(expected);
+            meter.checkCancelled();
+            if (each.theirs.values() == 0) {
+                addMissing(each.cell);
+            } else {
+                SliceExchange.Narrowed own = bySlice.narrow(each.cell, each.theirs.values());
+                long moreThere = Math.max(0, each.theirs.values() - each.own.values());
+                makeRoom(own.sums().size(), own.sums().values() + moreThere, own.slices());
+                batch.add(new SeriesExchange.CellSeries(each.cell, own.sums()));
+            }
+            batchExpected += expected(each);
+        }
+    }
+
+    private void addMissing(Cell cell) throws IOException {
+        List<SeriesCount> all = snapshot.seriesCounts(cell.window(), cell.bucket());
+        makeRoom(all.size(), 0, SliceSet.ALL);
+        if (findings.takesCounts()) {
+            all.forEach(findings::missing);
+        } else {
+            all.forEach(each -> inOrder.lacking(cell, each.series()));
+        }
+    }
+
+    /**
+     * Ends the batch unless it can take a cell of so many series and compared values, in these
+     * slices.
+     */
+    private void makeRoom(int series, long values, SliceSet next) throws IOException {
+        if (!next.equals(slices)) {
+            compareBatch();
+            slices = next;
+            // Slices have so few values that it would rather send all than compare them.
+            bySeries =
+                    new SeriesExchange(
+                            talk.within(next), meter, inOrder, exact || !next.isAll(), salt);
+        } else if (batchSeries > 0
+                && (batchSeries + series > SeriesExchange.BATCH_SERIES
+                        || batchValues + values > BATCH_VALUES)) {
+            compareBatch();
+        }
+        batchSeries += series;
+        batchValues += values;
+    }
+
+    private void compareBatch() throws IOException {
+        batch.removeIf(cell -> cell.sums().size() == 0);
         if (!batch.isEmpty()) {
             bySeries.compare(batch);
             batch.clear();
         }
+        LeafExchange leaves =
+                new LeafExchange(
+                        reader.within(slices), talk.within(slices), findings, exact, ownOnly, salt);
         inOrder.tell(leaves);
         leaves.finish();
+        expected -= batchExpected;
+        batchExpected = 0;
+        batchSeries = 0;
+        batchValues = 0;
+        meter.expectValues(expected);
     }
 
     /** Without cells in which nothing differs that this node has. */
     private List<Differing> narrowed(List<Differing> differing) throws IOException {
         CellSet.Builder cells = CellSet.builder();
         long valuesApart = 0;
+        long windows = 0;
         for (Differing each : differing) {
+            windows |= 1L << each.cell.window();
             if (each.theirs.values() > 0) {
                 cells.add(each.cell.window(), each.cell.bucket());
                 valuesApart += Math.abs(each.own.values() - each.theirs.values());
             }
         }
         SubcellSet subcells =
-                new SubcellExchange(snapshot, talk, salt).narrow(cells.build(), valuesApart);
+                new SubcellExchange(snapshot, talk, salt)
+                        .narrow(cells.build(), windows, valuesApart);
         return differing.stream()
                 .filter(each -> subcells.reaches(each.cell.window(), each.cell.bucket()))
                 .toList();
@@ -164,11 +235,6 @@ final class ContentExchange {
             }
         }
         return cells;
-    }
-
-    private SeriesExchange.CellSeries series(Cell cell) throws IOException {
-        return new SeriesExchange.CellSeries(
-                cell, snapshot.seriesSums(cell.window(), cell.bucket()));
     }
 
     /** Keeps what a batch has found until all of it can be told in order. */

@@ -1,6 +1,7 @@
 package io.annealdb.repair.hop;
 
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.DifferenceListener.DifferingValue;
 import io.annealdb.repair.compare.HopDifference;
@@ -24,6 +25,12 @@ final class DifferenceCount implements Findings {
             start = Math.min(start, time);
             end = Math.max(end, time);
         }
+
+        void add(SeriesCount count) {
+            missing += count.points();
+            start = Math.min(start, count.first());
+            end = Math.max(end, count.last());
+        }
     }
 
     private final Span total = new Span();
@@ -36,14 +43,31 @@ final class DifferenceCount implements Findings {
     }
 
     @Override
-    public void found(Leaf leaf, LeafDecision decision) throws IOException {
-        Span mine = series.get(leaf.series());
-        if (mine == null) {
-            mine = new Span();
+    public boolean takesCounts() {
+        return listener == DifferenceListener.NONE;
+    }
+
+    @Override
+    public void missing(SeriesCount count) {
+        total.add(count);
+        spanOf(count.series()).add(count);
+        missingValues += count.values();
+    }
+
+    private Span spanOf(SeriesKey key) {
+        Span span = series.get(key);
+        if (span == null) {
+            span = new Span();
             if (series.size() < HopDifference.SERIES_MAX) {
-                series.put(leaf.series(), mine);
+                series.put(key, span);
             }
         }
+        return span;
+    }
+
+    @Override
+    public void found(Leaf leaf, LeafDecision decision) throws IOException {
+        Span mine = spanOf(leaf.series());
         for (int point = 0; point < leaf.size(); point++) {
             boolean missing = false;
             boolean stale = false;

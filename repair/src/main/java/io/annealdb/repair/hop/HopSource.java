@@ -1,8 +1,10 @@
 package io.annealdb.repair.hop;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.repair.compare.DifferenceListener;
@@ -54,6 +56,7 @@ public final class HopSource {
     private final HopTalk talk;
     private final ItemHash hash;
     private final int salt;
+    private final SliceExchange.Thresholds slicing;
     private SettledCells successorsSettled = SettledCells.NONE; // until it has told
     private ReplicaHealth successorsHealth = ReplicaHealth.UNKNOWN; // as of a dry run
     private boolean contentDiffers; // the same
@@ -66,6 +69,18 @@ public final class HopSource {
             Throttle throttle,
             InstantSource clock,
             HopMonitor progress) {
+        this(hop, own, successor, throttle, clock, progress, SliceExchange.Thresholds.DEFAULT);
+    }
+
+    HopSource(
+            Hop hop,
+            ShardReplica own,
+            Successor successor,
+            Throttle throttle,
+            InstantSource clock,
+            HopMonitor progress,
+            SliceExchange.Thresholds slicing) {
+        this.slicing = slicing;
         this.own = own;
         this.successor = successor;
         this.throttle = throttle;
@@ -120,7 +135,7 @@ public final class HopSource {
                     return false;
                 }
                 try (RowSender sender = new RowSender(successor, throttle, meter)) {
-                    exchange(snapshot, differ, sender, false, List.of(), List.of());
+                    exchange(snapshot, differ, CellSet.ALL, sender, false, List.of(), List.of());
                     sender.finish();
                 }
                 meter.enter(HopPhase.VERIFIED);
@@ -223,6 +238,7 @@ public final class HopSource {
     private void exchange(
             ReplicaSnapshot snapshot,
             Answer.ContentDiffers sums,
+            CellSet cells,
             Findings findings,
             boolean exact,
             List<Delete> ownOnly,
@@ -234,6 +250,17 @@ public final class HopSource {
                     public void found(Leaf leaf, LeafDecision decision) throws IOException {
                         meter.found(decision.counted(leaf));
                         findings.found(leaf, decision);
+                    }
+
+                    @Override
+                    public boolean takesCounts() {
+                        return findings.takesCounts() && theirsOnly.isEmpty();
+                    }
+
+                    @Override
+                    public void missing(SeriesCount count) {
+                        meter.found(new HopFound(count.points(), count.values(), 0, 0));
+                        findings.missing(count);
                     }
 
                     @Override
@@ -252,7 +279,7 @@ public final class HopSource {
                         salt,
                         ownOnly,
                         theirsOnly)
-                .run(sums);
+                .run(sums, cells, sums.slices() ? slicing : SliceExchange.Thresholds.NEVER);
     }
 
     /**
@@ -263,6 +290,11 @@ public final class HopSource {
      * @throws IOException if one of the two nodes could not go on, or if it was cancelled
      */
     public HopOutcome dryRun(DifferenceListener listener) throws IOException {
+        return dryRun(listener, CellSet.ALL);
+    }
+
+    /** The same for the values of some cells alone; roots and deletes are compared as a whole. */
+    public HopOutcome dryRun(DifferenceListener listener, CellSet cells) throws IOException {
         meter.enter(HopPhase.COMPARING);
         DifferenceCount count = new DifferenceCount(DifferenceListener.NONE);
         try (ReplicaSnapshot snapshot = own.snapshot()) {
@@ -288,7 +320,7 @@ public final class HopSource {
                         own.health(), differ.health(), values(snapshot), differ.values())) {
                     count = new DifferenceCount(listener);
                 }
-                exchange(snapshot, differ, count, true, ownOnly, theirsOnly);
+                exchange(snapshot, differ, cells, count, true, ownOnly, theirsOnly);
             } else {
                 throw new IOException("the successor answered " + answer + " to a comparison");
             }

@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
@@ -8,6 +9,7 @@ import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.compare.ShardReplica;
@@ -84,10 +86,12 @@ public final class HopSuccessor implements Closeable {
             return exchange(deletes);
         } else if (asked instanceof Question.Cells cells) {
             return cells(cells);
-        } else if (asked instanceof Question.Series series) {
-            return series(series);
-        } else if (asked instanceof Question.SeriesSymbols symbols) {
-            return symbols(symbols);
+        } else if (asked instanceof Question.CellSlices slices) {
+            return slices(slices);
+        } else if (asked instanceof Question.CellRest rest) {
+            return rest(rest);
+        } else if (asked instanceof Question.InSlices sliced) {
+            return answer(sliced.question(), sliced.slices());
         } else if (asked instanceof Question.SubcellSymbols symbols) {
             return subcells(symbols);
         } else if (asked instanceof Question.Narrow narrow) {
@@ -95,7 +99,16 @@ public final class HopSuccessor implements Closeable {
             leaves = new LeafStore(snapshot, own.grid(), hash);
             return Answer.Subcells.NONE;
         }
-        return leaves((Question.Leaves) asked);
+        return answer(asked, SliceSet.ALL);
+    }
+
+    private Answer answer(Question asked, SliceSet slices) throws IOException {
+        if (asked instanceof Question.Series series) {
+            return series(series, slices);
+        } else if (asked instanceof Question.SeriesSymbols symbols) {
+            return symbols(symbols, slices);
+        }
+        return leaves((Question.Leaves) asked, slices);
     }
 
     private Answer compare(Question.Compare asked) throws IOException {
@@ -128,7 +141,8 @@ public final class HopSuccessor implements Closeable {
         for (int bucket = 0; bucket < buckets.length; bucket++) {
             buckets[bucket] = Salted.fold(grid.bucketSum(bucket), asked.salt());
         }
-        return new Answer.ContentDiffers(own.health(), values, windows, buckets, asked.subcells());
+        return new Answer.ContentDiffers(
+                own.health(), values, windows, buckets, asked.subcells(), asked.slices());
     }
 
     private Answer exchange(Question.Deletes asked) throws IOException {
@@ -155,25 +169,37 @@ public final class HopSuccessor implements Closeable {
             for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
                 if ((asked.windows() >>> window & asked.buckets() >>> bucket & 1) != 0) {
                     CellDigest cell = grid.cell(window, bucket);
-                    sums.add(new Answer.Sum(Salted.fold(cell, asked.salt()), cell.values()));
+                    sums.add(Salted.sum(cell, asked.salt()));
                 }
             }
         }
         return new Answer.Cells(sums);
     }
 
-    private Answer series(Question.Series asked) throws IOException {
+    private Answer slices(Question.CellSlices asked) throws IOException {
+        return new Answer.Cells(
+                Each.map(
+                        snapshot.sliceSums(asked.cell().window(), asked.cell().bucket()),
+                        sum -> Salted.sum(sum, asked.salt())));
+    }
+
+    private Answer rest(Question.CellRest asked) throws IOException {
+        CellDigest all = snapshot.digest().cell(asked.cell().window(), asked.cell().bucket());
+        CellDigest inSlices = leaves.series(asked.cell(), asked.slices()).total();
+        return new Answer.Cells(List.of(Salted.sum(all.minus(inSlices), asked.salt())));
+    }
+
+    private Answer series(Question.Series asked, SliceSet slices) throws IOException {
         List<List<Answer.SeriesSum>> cells = new ArrayList<>();
         long bytes = 0;
         for (Cell cell : asked.cells()) {
             List<Answer.SeriesSum> sums = new ArrayList<>();
-            SeriesSums own = leaves.series(cell);
+            SeriesSums own = leaves.series(cell, slices);
             for (int place = 0; place < own.size(); place++) {
                 CellDigest sum = own.sum(place);
                 sums.add(
                         new Answer.SeriesSum(
-                                LeafRef.tag(own.name(place)),
-                                new Answer.Sum(Salted.fold(sum, asked.salt()), sum.values())));
+                                LeafRef.tag(own.name(place)), Salted.sum(sum, asked.salt())));
             }
             cells.add(sums);
             bytes += sums.size() * 14L;
@@ -184,11 +210,11 @@ public final class HopSuccessor implements Closeable {
         return new Answer.Series(cells);
     }
 
-    private Answer symbols(Question.SeriesSymbols asked) throws IOException {
+    private Answer symbols(Question.SeriesSymbols asked, SliceSet slices) throws IOException {
         LongStream.Builder items = LongStream.builder();
         for (Cell cell : asked.cells()) {
             SeriesExchange.CellSeries series =
-                    new SeriesExchange.CellSeries(cell, leaves.series(cell));
+                    new SeriesExchange.CellSeries(cell, leaves.series(cell, slices));
             SeriesExchange.items(series, asked.salt()).forEach(items::add);
         }
         return new Answer.Symbols(
@@ -196,7 +222,7 @@ public final class HopSuccessor implements Closeable {
     }
 
     private Answer subcells(Question.SubcellSymbols asked) throws IOException {
-        Optional<SubcellSums> sums = snapshot.subcellSums();
+        Optional<SubcellSums> sums = snapshot.subcellSums(asked.cells().windows());
         if (sums.isEmpty()) {
             return Answer.Subcells.NONE;
         }
@@ -206,13 +232,13 @@ public final class HopSuccessor implements Closeable {
                 Sketch.of(items.hashes(), asked.from(), asked.from() + asked.count()));
     }
 
-    private Answer leaves(Question.Leaves asked) throws IOException {
+    private Answer leaves(Question.Leaves asked, SliceSet slices) throws IOException {
         List<LeafAnswer> answers = new ArrayList<>();
         Set<Shape> shapes = new HashSet<>();
         long bytes = 0;
         long points = 0;
         for (LeafQuestion each : asked.leaves()) {
-            LeafAnswer answer = leaves.answer(each, asked.salt());
+            LeafAnswer answer = leaves.answer(each, slices, asked.salt());
             answers.add(answer);
             bytes +=
                     LeafAnswerCodec.bytesAbout(answer) + LeafAnswerCodec.shapeBytes(answer, shapes);

@@ -1,6 +1,7 @@
 package io.annealdb.repair.hop;
 
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.AnswerCodec;
@@ -13,10 +14,21 @@ import java.util.List;
 final class HopTalk {
     private final Successor successor;
     private final HopMeter meter;
+    private final SliceSet within;
 
     HopTalk(Successor successor, HopMeter meter) {
+        this(successor, meter, SliceSet.ALL);
+    }
+
+    private HopTalk(Successor successor, HopMeter meter, SliceSet within) {
         this.successor = successor;
         this.meter = meter;
+        this.within = within;
+    }
+
+    /** For questions about series and leaves that mean these slices of each window alone. */
+    HopTalk within(SliceSet slices) {
+        return new HopTalk(successor, meter, slices);
     }
 
     /**
@@ -36,7 +48,9 @@ final class HopTalk {
 
     Answer ask(Question question) throws IOException {
         meter.checkCancelled();
-        byte[] asked = QuestionCodec.encode(question);
+        byte[] asked =
+                QuestionCodec.encode(
+                        within.isAll() ? question : new Question.InSlices(within, question));
         byte[] answered = successor.ask(asked);
         try {
             Answer answer = AnswerCodec.decode(answered);

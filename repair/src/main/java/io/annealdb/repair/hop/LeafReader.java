@@ -6,9 +6,11 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.message.Slice;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +38,7 @@ final class LeafReader {
     private final ItemHash hash;
     private final Findings findings;
     private final List<Delete> hiding;
+    private final SliceSet within;
 
     /**
      * @param findings told what is left out
@@ -47,11 +50,27 @@ final class LeafReader {
             ItemHash hash,
             Findings findings,
             List<Delete> hiding) {
+        this(snapshot, grid, hash, findings, hiding, SliceSet.ALL);
+    }
+
+    private LeafReader(
+            ReplicaSnapshot snapshot,
+            GridGeometry grid,
+            ItemHash hash,
+            Findings findings,
+            List<Delete> hiding,
+            SliceSet within) {
         this.findings = findings;
         this.snapshot = snapshot;
         this.grid = grid;
         this.hash = hash;
         this.hiding = hiding;
+        this.within = within;
+    }
+
+    /** A reader that leaves out all other slices of each window. */
+    LeafReader within(SliceSet slices) {
+        return new LeafReader(snapshot, grid, hash, findings, hiding, slices);
     }
 
     /**
@@ -59,16 +78,31 @@ final class LeafReader {
      * together to be held in memory.
      */
     Optional<Leaf> read(SeriesKey series, int window, Slice slice) throws IOException {
-        Rows rows =
-                snapshot.versions(
-                        series,
-                        slice.first(grid, window),
-                        slice.last(grid, window),
-                        Integer.MAX_VALUE,
-                        LEAF_TEXT_BYTES_MAX);
-        return rows.textBytes() < LEAF_TEXT_BYTES_MAX
-                ? Optional.of(leaf(series, rows))
-                : Optional.empty();
+        List<Rows> parts = new ArrayList<>();
+        long textBytesLeft = LEAF_TEXT_BYTES_MAX;
+        for (SliceSet.Span span : spans(window, slice)) {
+            Rows part =
+                    snapshot.versions(
+                            series, span.first(), span.last(), Integer.MAX_VALUE, textBytesLeft);
+            textBytesLeft -= part.textBytes();
+            if (textBytesLeft <= 0) {
+                return Optional.empty();
+            }
+            if (!part.isEmpty()) {
+                parts.add(part);
+            }
+        }
+        return Optional.of(leaf(series, parts.size() == 1 ? parts.get(0) : concat(parts)));
+    }
+
+    private static Rows concat(List<Rows> parts) {
+        Rows.Builder all = Rows.builder();
+        parts.forEach(all::add);
+        return all.build();
+    }
+
+    private List<SliceSet.Span> spans(int window, Slice slice) {
+        return within.spans(grid, window, slice.first(grid, window), slice.last(grid, window));
     }
 
     private Leaf leaf(SeriesKey series, Rows rows) throws IOException {
@@ -80,8 +114,13 @@ final class LeafReader {
     }
 
     void pages(SeriesKey series, int window, Slice slice, Pages to) throws IOException {
-        long last = slice.last(grid, window);
-        for (long from = slice.first(grid, window); from <= last; ) {
+        for (SliceSet.Span span : spans(window, slice)) {
+            pages(series, span.first(), span.last(), to);
+        }
+    }
+
+    private void pages(SeriesKey series, long first, long last, Pages to) throws IOException {
+        for (long from = first; from <= last; ) {
             Rows rows = snapshot.versions(series, from, last, PAGE_ROWS, PAGE_TEXT_BYTES);
             if (rows.isEmpty()) {
                 return;

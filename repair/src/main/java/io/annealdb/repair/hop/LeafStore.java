@@ -6,6 +6,7 @@ import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.Cell;
@@ -55,12 +56,14 @@ final class LeafStore {
         }
     }
 
-    private record LeafName(SeriesKey series, int window, Slice slice) {}
+    private record CellName(Cell cell, SliceSet within) {}
+
+    private record LeafName(SeriesKey series, int window, Slice slice, SliceSet within) {}
 
     private final ReplicaSnapshot snapshot;
     private final ItemHash hash;
     private final LeafReader reader;
-    private final BoundedCache<Cell, CellSeries> cells = new BoundedCache<>(SERIES_MAX);
+    private final BoundedCache<CellName, CellSeries> cells = new BoundedCache<>(SERIES_MAX);
     private final BoundedCache<LeafName, Leaf> leaves = new BoundedCache<>(VALUES_MAX);
 
     LeafStore(ReplicaSnapshot snapshot, GridGeometry grid, ItemHash hash) {
@@ -69,14 +72,14 @@ final class LeafStore {
         this.reader = new LeafReader(snapshot, grid, hash, Findings.IGNORED, List.of());
     }
 
-    SeriesSums series(Cell cell) throws IOException {
-        return load(cell).sums;
+    SeriesSums series(Cell cell, SliceSet within) throws IOException {
+        return load(cell, within).sums;
     }
 
     /** The answer to a question about a leaf; an empty leaf if the series is not there. */
-    LeafAnswer answer(LeafQuestion asked, int salt) throws IOException {
+    LeafAnswer answer(LeafQuestion asked, SliceSet within, int salt) throws IOException {
         LeafRef ref = asked.leaf();
-        CellSeries cell = load(ref.cell());
+        CellSeries cell = load(ref.cell(), within);
         if (ref.key() == null && cell.sharedTags.contains(ref.tag())) {
             return new LeafAnswer.SendAll();
         }
@@ -87,7 +90,7 @@ final class LeafStore {
         SeriesKey series = ref.key() == null && place >= 0 ? cell.sums.key(place) : ref.key();
         CellDigest sum = place < 0 ? null : cell.sums.sum(place);
         if (asked instanceof LeafQuestion.Slices slices) {
-            return slices(slices, series, salt);
+            return slices(slices, series, within, salt);
         }
         if (sum == null) {
             Rows none = Rows.builder().build();
@@ -97,7 +100,7 @@ final class LeafStore {
         if (ref.slice().equals(Slice.WHOLE) && sum.values() > LeafReader.LEAF_VALUES_MAX) {
             return new LeafAnswer.TooLarge(sum.values());
         }
-        Optional<Leaf> leaf = leaf(series, ref);
+        Optional<Leaf> leaf = leaf(series, ref, within);
         if (leaf.isEmpty() && ref.slice().log() < Slice.LOG_MAX) {
             return new LeafAnswer.TooLarge(sum.values());
         }
@@ -106,7 +109,8 @@ final class LeafStore {
                 : LeafWitness.answer(asked, leaf.get(), salt);
     }
 
-    private LeafAnswer slices(LeafQuestion.Slices asked, SeriesKey series, int salt)
+    private LeafAnswer slices(
+            LeafQuestion.Slices asked, SeriesKey series, SliceSet within, int salt)
             throws IOException {
         LeafRef ref = asked.leaf();
         List<Answer.Sum> sums = new ArrayList<>();
@@ -114,22 +118,23 @@ final class LeafStore {
             CellDigest sum =
                     series == null
                             ? CellDigest.EMPTY
-                            : reader.sum(
-                                    series,
-                                    ref.cell().window(),
-                                    ref.slice().child(asked.log(), child));
-            sums.add(new Answer.Sum(Salted.fold(sum, salt), sum.values()));
+                            : reader.within(within)
+                                    .sum(
+                                            series,
+                                            ref.cell().window(),
+                                            ref.slice().child(asked.log(), child));
+            sums.add(Salted.sum(sum, salt));
         }
         return new LeafAnswer.Slices(sums);
     }
 
-    private Optional<Leaf> leaf(SeriesKey series, LeafRef ref) throws IOException {
-        LeafName name = new LeafName(series, ref.cell().window(), ref.slice());
+    private Optional<Leaf> leaf(SeriesKey series, LeafRef ref, SliceSet within) throws IOException {
+        LeafName name = new LeafName(series, ref.cell().window(), ref.slice(), within);
         Leaf known = leaves.get(name);
         if (known != null) {
             return Optional.of(known);
         }
-        Optional<Leaf> read = reader.read(series, name.window, name.slice);
+        Optional<Leaf> read = reader.within(within).read(series, name.window, name.slice);
         read.ifPresent(
                 leaf ->
                         leaves.put(
@@ -139,10 +144,11 @@ final class LeafStore {
         return read;
     }
 
-    private CellSeries load(Cell cell) throws IOException {
-        CellSeries known = cells.get(cell);
+    private CellSeries load(Cell cell, SliceSet within) throws IOException {
+        CellName name = new CellName(cell, within);
+        CellSeries known = cells.get(name);
         if (known == null) {
-            SeriesSums sums = snapshot.seriesSums(cell.window(), cell.bucket());
+            SeriesSums sums = snapshot.seriesSums(cell.window(), cell.bucket(), within);
             Map<Integer, Integer> byTag = new HashMap<>();
             Set<Integer> shared = new HashSet<>();
             for (int place = 0; place < sums.size(); place++) {
@@ -152,7 +158,7 @@ final class LeafStore {
                 }
             }
             known = new CellSeries(sums, byTag, shared);
-            cells.put(cell, known, sums.size() + 1L);
+            cells.put(name, known, sums.size() + 1L);
         }
         return known;
     }

@@ -2,6 +2,7 @@ package io.annealdb.repair.hop;
 
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.repair.message.Answer;
 
 /** Folds sums for messages: 0 means "no values" and nothing else. */
 final class Salted {
@@ -13,6 +14,10 @@ final class Salted {
         }
         long folded = ItemHash.mix(digest.folded() ^ ItemHash.mix(salt));
         return folded == 0 ? 1 : folded;
+    }
+
+    static Answer.Sum sum(CellDigest digest, int salt) {
+        return new Answer.Sum(fold(digest, salt), digest.values());
     }
 
     /** An item of a sketch; never 0. */

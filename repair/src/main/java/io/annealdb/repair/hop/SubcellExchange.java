@@ -40,12 +40,13 @@ final class SubcellExchange {
 
     /**
      * @param cells that both sides have values in, and that differ
+     * @param windows a bit for each that will be read
      * @param valuesApart how many values one side has more, about
      * @return what differs in these cells; all of them, whole, if it could not be found out
      */
-    SubcellSet narrow(CellSet cells, long valuesApart) throws IOException {
-        Optional<SubcellSums> sums = snapshot.subcellSums();
-        if (sums.isEmpty()) {
+    SubcellSet narrow(CellSet cells, long windows, long valuesApart) throws IOException {
+        Optional<SubcellSums> sums = snapshot.subcellSums(windows);
+        if (sums.isEmpty() || cells.isEmpty()) {
             return SubcellSet.ALL;
         }
         SubcellSet differing = differing(sums.get(), cells, valuesApart);

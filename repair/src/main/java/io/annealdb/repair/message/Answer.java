@@ -35,9 +35,15 @@ public sealed interface Answer {
      * @param windows folded sums by window; 0 where it holds nothing
      * @param buckets folded sums by bucket; 0 where it holds nothing
      * @param subcells whether it may be asked about subcells
+     * @param slices whether it may be asked about slices of cells
      */
     record ContentDiffers(
-            ReplicaHealth health, long values, long[] windows, long[] buckets, boolean subcells)
+            ReplicaHealth health,
+            long values,
+            long[] windows,
+            long[] buckets,
+            boolean subcells,
+            boolean slices)
             implements Answer {}
 
     /**
@@ -55,7 +61,7 @@ public sealed interface Answer {
         }
     }
 
-    /** The cells asked for, window by window, in each by bucket. */
+    /** The cells asked for, window by window, in each by bucket; or the parts of one. */
     record Cells(List<Sum> cells) implements Answer {
         public Cells {
             cells = List.copyOf(cells);

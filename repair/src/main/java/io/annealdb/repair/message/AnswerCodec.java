@@ -27,6 +27,9 @@ public final class AnswerCodec {
     /** Beside the health, to a source that knows them: subcells may be asked about. */
     private static final int KNOWS_SUBCELLS = 0x80;
 
+    /** Likewise, slices of cells. */
+    private static final int KNOWS_SLICES = 0x40;
+
     private static final int CELL_COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
     private static final int SERIES_BYTES_MIN = 4 + 1 + 8;
     private static final ReplicaHealth[] HEALTHS = ReplicaHealth.values();
@@ -51,7 +54,10 @@ public final class AnswerCodec {
             return out.toBytes();
         } else if (answer instanceof Answer.ContentDiffers differ) {
             ByteWriter out = MessageHead.begin(CONTENT_DIFFERS, 1100);
-            out.writeByte(differ.health().ordinal() | (differ.subcells() ? KNOWS_SUBCELLS : 0));
+            out.writeByte(
+                    differ.health().ordinal()
+                            | (differ.subcells() ? KNOWS_SUBCELLS : 0)
+                            | (differ.slices() ? KNOWS_SLICES : 0));
             out.writeUnsigned(differ.values());
             writeFilled(out, differ.windows());
             writeFilled(out, differ.buckets());
@@ -158,11 +164,12 @@ public final class AnswerCodec {
     private static Answer.ContentDiffers contentDiffers(ByteReader in) {
         int first = in.readByte();
         return new Answer.ContentDiffers(
-                health(first & ~KNOWS_SUBCELLS),
+                health(first & ~(KNOWS_SUBCELLS | KNOWS_SLICES)),
                 in.readUnsigned(),
                 filled(in, GridGeometry.WINDOWS),
                 filled(in, GridGeometry.BUCKETS),
-                (first & KNOWS_SUBCELLS) != 0);
+                (first & KNOWS_SUBCELLS) != 0,
+                (first & KNOWS_SLICES) != 0);
     }
 
     private static ReplicaHealth health(ByteReader in) {

@@ -3,6 +3,7 @@ package io.annealdb.repair.message;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import java.util.List;
 
@@ -19,6 +20,7 @@ public sealed interface Question {
      *     alone is told
      * @param settledHash of what the source has settled, where that would take many bytes; else 0
      * @param subcells whether the source knows subcells
+     * @param slices whether it knows slices of cells
      */
     record Compare(
             int salt,
@@ -26,7 +28,8 @@ public sealed interface Question {
             boolean contentOnly,
             SettledCells settled,
             long settledHash,
-            boolean subcells)
+            boolean subcells,
+            boolean slices)
             implements Question {
         public Compare(int salt, ShardRoot root, boolean contentOnly, SettledCells settled) {
             this(salt, root, contentOnly, settled, 0);
@@ -38,7 +41,7 @@ public sealed interface Question {
                 boolean contentOnly,
                 SettledCells settled,
                 long settledHash) {
-            this(salt, root, contentOnly, settled, settledHash, true);
+            this(salt, root, contentOnly, settled, settledHash, true, true);
         }
     }
 
@@ -84,6 +87,22 @@ public sealed interface Question {
 
     /** From here on cells are those subcells alone, until the next comparison of roots. */
     record Narrow(SubcellSet subcells) implements Question {}
+
+    /**
+     * The sum of each slice of a cell. This and the next two only for a successor that knows
+     * slices.
+     */
+    record CellSlices(int salt, Cell cell) implements Question {}
+
+    /** The sum of a cell without these slices. */
+    record CellRest(int salt, Cell cell, SliceSet slices) implements Question {}
+
+    /**
+     * As if cells had no values outside these slices.
+     *
+     * @param question {@link Series}, {@link SeriesSymbols} or {@link Leaves}
+     */
+    record InSlices(SliceSet slices, Question question) implements Question {}
 
     /** About leaves; the answer may stop after any but the first. */
     record Leaves(int salt, List<LeafQuestion> leaves) implements Question {

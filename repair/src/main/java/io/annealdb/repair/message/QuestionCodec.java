@@ -8,6 +8,7 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class QuestionCodec {
     private static final int SERIES_SYMBOLS = 7;
     private static final int SUBCELL_SYMBOLS = 8;
     private static final int NARROW = 9;
+    private static final int CELL_SLICES = 10;
+    private static final int CELL_REST = 11;
+    private static final int IN_SLICES = 12;
 
     /** Flags of COMPARE. */
     private static final int CONTENT_ONLY = 1;
@@ -32,6 +36,9 @@ public final class QuestionCodec {
 
     /** Ignored by successors that do not know subcells. */
     private static final int SUBCELLS = 8;
+
+    /** Likewise. */
+    private static final int SLICES = 16;
 
     private static final int CELL_COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
 
@@ -46,7 +53,8 @@ public final class QuestionCodec {
                     (compare.contentOnly() ? CONTENT_ONLY : 0)
                             | (settled ? SETTLED : 0)
                             | (hashed ? SETTLED_HASH : 0)
-                            | (compare.subcells() ? SUBCELLS : 0));
+                            | (compare.subcells() ? SUBCELLS : 0)
+                            | (compare.slices() ? SLICES : 0));
             out.writeUnsigned(compare.salt());
             CellDigest content = compare.root().content();
             out.writeLong(content.low());
@@ -102,6 +110,23 @@ public final class QuestionCodec {
             ByteWriter out = MessageHead.begin(NARROW, 1024);
             narrow.subcells().write(out);
             return out.toBytes();
+        } else if (question instanceof Question.CellSlices slices) {
+            ByteWriter out = MessageHead.begin(CELL_SLICES, 16);
+            out.writeUnsigned(slices.salt());
+            out.writeUnsigned(slices.cell().index());
+            return out.toBytes();
+        } else if (question instanceof Question.CellRest rest) {
+            ByteWriter out = MessageHead.begin(CELL_REST, 16);
+            out.writeUnsigned(rest.salt());
+            out.writeUnsigned(rest.cell().index());
+            out.writeLong(rest.slices().bits());
+            return out.toBytes();
+        } else if (question instanceof Question.InSlices sliced) {
+            byte[] inner = encode(sliced.question());
+            ByteWriter out = MessageHead.begin(IN_SLICES, 16 + inner.length);
+            out.writeLong(sliced.slices().bits());
+            out.writeBlock(inner);
+            return out.toBytes();
         }
         Question.Leaves leaves = (Question.Leaves) question;
         ByteWriter out = MessageHead.begin(LEAVES, 16 + leaves.leaves().size() * 12);
@@ -138,10 +163,25 @@ public final class QuestionCodec {
                                     in.readByte(),
                                     CellSet.read(in));
                     case NARROW -> new Question.Narrow(SubcellSet.read(in));
+                    case CELL_SLICES -> new Question.CellSlices(salt(in), cell(in.readUnsigned()));
+                    case CELL_REST ->
+                            new Question.CellRest(
+                                    salt(in), cell(in.readUnsigned()), new SliceSet(in.readLong()));
+                    case IN_SLICES -> inSlices(in);
                     default -> throw new MalformedException("no question of kind " + kind);
                 };
         in.end();
         return question;
+    }
+
+    private static Question.InSlices inSlices(ByteReader in) {
+        SliceSet slices = new SliceSet(in.readLong());
+        byte[] inner = in.readBlock();
+        int kind = MessageHead.open(inner).readByte();
+        if (kind != SERIES && kind != SERIES_SYMBOLS && kind != LEAVES) {
+            throw new MalformedException("no question of kind " + kind + " about slices");
+        }
+        return new Question.InSlices(slices, decode(inner));
     }
 
     private static Question.Compare compare(ByteReader in) {
@@ -156,7 +196,8 @@ public final class QuestionCodec {
                 (flags & CONTENT_ONLY) != 0,
                 (flags & SETTLED) != 0 ? SettledCells.read(in) : SettledCells.NONE,
                 (flags & SETTLED_HASH) != 0 ? in.readLong() : 0,
-                (flags & SUBCELLS) != 0);
+                (flags & SUBCELLS) != 0,
+                (flags & SLICES) != 0);
     }
 
     private static int salt(ByteReader in) {

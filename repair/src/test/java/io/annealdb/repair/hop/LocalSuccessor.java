@@ -8,6 +8,8 @@ import io.annealdb.repair.compare.PushSession.PushOutcome;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.compare.Throttle;
+import io.annealdb.repair.message.Question;
+import io.annealdb.repair.message.QuestionCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,8 @@ public final class LocalSuccessor implements Successor {
     private final ShardReplica replica;
     private final Consumer<Rows> store;
     private final Runnable copy;
-    private final HopSuccessor answers;
+    final HopSuccessor answers;
+    Consumer<Question> onQuestion = asked -> {};
     final List<Rows> pushed = new ArrayList<>();
     final List<Integer> chunkBytes = new ArrayList<>();
     long messageBytes;
@@ -54,6 +57,7 @@ public final class LocalSuccessor implements Successor {
 
     @Override
     public byte[] ask(byte[] question) throws IOException {
+        onQuestion.accept(QuestionCodec.decode(question));
         byte[] answer = answers.answer(question);
         messageBytes += question.length + answer.length;
         largestAnswer = Math.max(largestAnswer, answer.length);

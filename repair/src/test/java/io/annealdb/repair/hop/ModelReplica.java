@@ -20,10 +20,10 @@ import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.repair.compare.ReplicaHealth;
-import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.message.Cell;
 import java.util.ArrayList;
@@ -212,15 +212,15 @@ public final class ModelReplica implements ShardReplica {
 
     private record Name(SeriesKey series, int window) {}
 
-    /** Refuses to read a cell twice. */
-    static final class Snapshot implements ReplicaSnapshot {
+    /** Refuses to read the same slices of a cell twice. */
+    static final class Snapshot extends ListedSnapshot {
         private final Map<Name, NavigableMap<Place, Held>> leaves = new HashMap<>();
         private final Map<Cell, Map<SeriesKey, CellDigest>> cells = new HashMap<>();
         private final DigestGrid grid = new DigestGrid();
         private final List<Delete> deletes;
         private final SettledCells settled;
         private final LongConsumer textRead;
-        private final Set<Cell> readCells = new LinkedHashSet<>();
+        private final Set<List<Object>> readCells = new LinkedHashSet<>();
         private final SubcellSums subcells; // null if it has none
         private SubcellSet narrowed = SubcellSet.ALL;
 
@@ -230,6 +230,7 @@ public final class ModelReplica implements ShardReplica {
                 SettledCells settled,
                 int subcellBits,
                 LongConsumer textRead) {
+            super(GRID);
             this.textRead = textRead;
             this.subcells = subcellBits == 0 ? null : SubcellSums.ofBits(subcellBits);
             this.deletes = deletes;
@@ -300,17 +301,23 @@ public final class ModelReplica implements ShardReplica {
         }
 
         @Override
-        public SeriesSums seriesSums(int window, int bucket) {
+        public SeriesSums seriesSums(int window, int bucket, SliceSet slices) {
             Cell cell = new Cell(window, bucket);
-            if (!readCells.add(cell)) {
+            if (!readCells.add(List.of(cell, slices))) {
                 throw new AssertionError(cell + " read twice in one exchange");
             }
+            return super.seriesSums(window, bucket, slices);
+        }
+
+        @Override
+        Map<SeriesKey, CellDigest> series(int window, int bucket) {
+            Cell cell = new Cell(window, bucket);
             Map<SeriesKey, CellDigest> sums =
                     new TreeMap<>(cells.getOrDefault(cell, new TreeMap<>()));
             if (!narrowed.isWhole(window, bucket)) {
                 sums.keySet().removeIf(series -> !narrowed.contains(window, prefix(series)));
             }
-            return ListedSums.of(HASH, sums);
+            return sums;
         }
 
         private int prefix(SeriesKey series) {
@@ -318,7 +325,7 @@ public final class ModelReplica implements ShardReplica {
         }
 
         @Override
-        public Optional<SubcellSums> subcellSums() {
+        public Optional<SubcellSums> subcellSums(long windows) {
             return Optional.ofNullable(subcells);
         }
 
@@ -330,6 +337,13 @@ public final class ModelReplica implements ShardReplica {
         @Override
         public Rows versions(
                 SeriesKey series, long first, long last, int rowsMax, long textBytesMax) {
+            Rows rows = rows(series, first, last, rowsMax, textBytesMax);
+            textRead.accept(rows.textBytes());
+            return rows;
+        }
+
+        @Override
+        Rows rows(SeriesKey series, long first, long last, int rowsMax, long textBytesMax) {
             record Row(long time, Stamp stamp) {}
             Map<Row, List<Place>> rows =
                     new TreeMap<>(Comparator.comparing(Row::time).thenComparing(Row::stamp));
@@ -363,7 +377,7 @@ public final class ModelReplica implements ShardReplica {
                                     : Long.parseUnsignedLong(bits, 16));
                 }
             }
-            textRead.accept(out.textBytes());
+
             return out.build();
         }
 

@@ -13,7 +13,6 @@ import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.HashKey;
 import io.annealdb.points.digest.ItemHash;
-import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SubcellSet;
@@ -79,6 +78,7 @@ final class RegularReplica implements ShardReplica {
     private int snapshots;
     private SettledCells settled = SettledCells.NONE;
     private int leavesRead;
+    private long rowsRead;
     private int rowsReadAtOnce;
 
     private RegularReplica(
@@ -107,6 +107,10 @@ final class RegularReplica implements ShardReplica {
                 digest.set(window, bucket, digest.cell(window, bucket).plus(sum(hash, i, window)));
             }
         }
+    }
+
+    long rowsRead() {
+        return rowsRead;
     }
 
     int leavesRead() {
@@ -209,7 +213,11 @@ final class RegularReplica implements ShardReplica {
         return new Snapshot();
     }
 
-    private final class Snapshot implements ReplicaSnapshot {
+    private final class Snapshot extends ListedSnapshot {
+        Snapshot() {
+            super(grid);
+        }
+
         @Override
         public DigestGrid digest() {
             return digest;
@@ -231,7 +239,7 @@ final class RegularReplica implements ShardReplica {
         }
 
         @Override
-        public Optional<SubcellSums> subcellSums() {
+        public Optional<SubcellSums> subcellSums(long windows) {
             return Optional.empty();
         }
 
@@ -241,7 +249,7 @@ final class RegularReplica implements ShardReplica {
         }
 
         @Override
-        public SeriesSums seriesSums(int window, int bucket) {
+        Map<SeriesKey, CellDigest> series(int window, int bucket) {
             Map<SeriesKey, CellDigest> sums = new HashMap<>();
             for (SeriesKey key : byBucket.get(bucket)) {
                 CellDigest sum = sum(HASH.series(key), numbers.get(key), window);
@@ -249,12 +257,20 @@ final class RegularReplica implements ShardReplica {
                     sums.put(key, sum);
                 }
             }
-            return ListedSums.of(HASH, sums);
+            return sums;
         }
 
         @Override
         public Rows versions(SeriesKey key, long first, long last, int rowsMax, long textBytesMax) {
             leavesRead++;
+            Rows rows = rows(key, first, last, rowsMax, textBytesMax);
+            rowsRead += rows.size();
+            rowsReadAtOnce = Math.max(rows.size(), rowsReadAtOnce);
+            return rows;
+        }
+
+        @Override
+        Rows rows(SeriesKey key, long first, long last, int rowsMax, long textBytesMax) {
             int number = numbers.get(key);
             int end = stepTo(last);
             Rows.Builder rows = Rows.builder();
@@ -269,7 +285,7 @@ final class RegularReplica implements ShardReplica {
                             .value(bits(number, step));
                 }
             }
-            rowsReadAtOnce = Math.max(rowsReadAtOnce, rows.size());
+
             return rows.build();
         }
 

@@ -12,6 +12,7 @@ import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.message.LeafQuestion.PointClass;
@@ -54,7 +55,12 @@ class MessagesTest {
                 new Question.Compare(
                         0, ShardRoot.EMPTY, false, SettledCells.NONE.adopt(-7, CellSet.NONE)),
                 new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, -7),
-                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, false),
+                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, false, false),
+                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, true, false),
+                new Question.CellSlices(9, new Cell(63, 2)),
+                new Question.CellRest(9, new Cell(1, 63), new SliceSet(-2)),
+                new Question.InSlices(
+                        new SliceSet(6), new Question.Series(7, List.of(new Cell(0, 3)))),
                 new Question.DeleteIds(-9),
                 new Question.Deletes(List.of(1L, -1L), List.of()),
                 new Question.Cells(7, -1, 0x8001),
@@ -158,7 +164,8 @@ class MessagesTest {
         windows[3] = 5;
         windows[63] = -5;
         Answer.ContentDiffers answer =
-                new Answer.ContentDiffers(ReplicaHealth.WHOLE, 10, windows, new long[64], true);
+                new Answer.ContentDiffers(
+                        ReplicaHealth.WHOLE, 10, windows, new long[64], true, true);
         byte[] bytes = AnswerCodec.encode(answer);
         assertThat(bytes).hasSizeLessThan(40);
         Answer.ContentDiffers read = (Answer.ContentDiffers) AnswerCodec.decode(bytes);

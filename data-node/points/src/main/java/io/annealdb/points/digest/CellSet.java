@@ -84,6 +84,15 @@ public final class CellSet {
         return true;
     }
 
+    /** A bit for each window that has a cell. */
+    public long windows() {
+        long bits = 0;
+        for (int window = 0; window < WINDOWS; window++) {
+            bits |= windows[window] == 0 ? 0 : 1L << window;
+        }
+        return bits;
+    }
+
     public boolean isEmpty() {
         for (long buckets : windows) {
             if (buckets != 0) {

@@ -39,6 +39,13 @@ public record GridGeometry(TimeRange range, HashKey key) {
                 : range.start() + (window + 1) * windowNanos() - 1;
     }
 
+    /** One window as a grid of its own, whose windows are the slices of a {@link SliceSet}. */
+    public GridGeometry slicesOf(int window) {
+        long start = range.start() + window * windowNanos();
+        long end = start + windowNanos();
+        return new GridGeometry(new TimeRange(start, end < start ? Long.MAX_VALUE : end), key);
+    }
+
     public static int bucket(ItemHash.SeriesHash series) {
         return (int) (series.high() >>> Long.SIZE - BUCKET_BITS);
     }

@@ -58,6 +58,14 @@ public final class SeriesSums {
         return values;
     }
 
+    public CellDigest total() {
+        CellDigest total = CellDigest.EMPTY;
+        for (int place = 0; place < size(); place++) {
+            total = total.plus(sum(place));
+        }
+        return total;
+    }
+
     public SeriesKey key(int place) {
         SeriesKey[] found = new SeriesKey[1];
         keys.forEach(new int[] {numbers[place]}, (key, number) -> found[0] = key);

@@ -7,6 +7,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
@@ -206,7 +207,7 @@ final class OwnerReset {
                         Throttle.NONE,
                         clock,
                         counting);
-        HopOutcome outcome = source.dryRun(listener);
+        HopOutcome outcome = source.dryRun(listener, doubtfulCells());
         metadataBytes = earlier + outcome.report().metadataBytes();
         differs |= source.contentDiffers();
         // What it has lost during the comparison looks deleted.
@@ -222,13 +223,31 @@ final class OwnerReset {
         }
     }
 
-    /** In a cell where this copy is behind, at or below what has settled there. */
+    /** Where a value may count; none of a copy that was lost and has only taken writes since. */
+    private CellSet doubtfulCells() {
+        CellSet old = own.settling().cellsUpTo(order.settled().highest());
+        CellSet.Builder doubtful = CellSet.builder();
+        for (int window = 0; window < GridGeometry.WINDOWS; window++) {
+            for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+                if (old.contains(window, bucket) && hasSettledLess(window, bucket)) {
+                    doubtful.add(window, bucket);
+                }
+            }
+        }
+        return doubtful.build();
+    }
+
+    /** In a cell where this copy has settled less, at or below what the others have there. */
     private boolean counts(DifferingValue value) {
         int window = grid.window(value.time());
         int bucket = GridGeometry.bucket(hash.series(value.series()));
-        long settled = order.settled().at(window, bucket);
-        return Long.compareUnsigned(value.stamp().hlc(), settled) <= 0
-                && Long.compareUnsigned(before.at(window, bucket), settled) < 0;
+        return Long.compareUnsigned(value.stamp().hlc(), order.settled().at(window, bucket)) <= 0
+                && hasSettledLess(window, bucket);
+    }
+
+    private boolean hasSettledLess(int window, int bucket) {
+        return Long.compareUnsigned(before.at(window, bucket), order.settled().at(window, bucket))
+                < 0;
     }
 
     /** What the values are does not matter for forgetting them; their type does. */

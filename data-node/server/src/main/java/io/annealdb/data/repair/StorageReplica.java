@@ -3,11 +3,14 @@ package io.annealdb.data.repair;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.repair.compare.ReplicaHealth;
@@ -17,6 +20,7 @@ import io.annealdb.storage.Engine;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardView;
+import io.annealdb.storage.SummedView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +55,7 @@ final class StorageReplica implements ShardReplica {
 
     @Override
     public ReplicaSnapshot snapshot() throws IOException {
-        return new Snapshot(shard, shard.view());
+        return new Snapshot(shard, shard.summedView());
     }
 
     /**
@@ -64,21 +68,21 @@ final class StorageReplica implements ShardReplica {
         shard.store(delete);
     }
 
-    /**
-     * Sums are those of the time when they are first asked for; a hot shard may be ahead of them.
-     */
+    /** Roots and deletes are current; those of a hot shard may be ahead of its values and sums. */
     private static final class Snapshot implements ReplicaSnapshot {
         private final Shard shard;
         private final ShardView view;
+        private final DigestGrid sums;
 
-        Snapshot(Shard shard, ShardView view) {
+        Snapshot(Shard shard, SummedView summed) {
             this.shard = shard;
-            this.view = view;
+            this.view = summed.view();
+            this.sums = summed.sums();
         }
 
         @Override
-        public DigestGrid digest() throws IOException {
-            return shard.digest();
+        public DigestGrid digest() {
+            return sums;
         }
 
         @Override
@@ -97,13 +101,23 @@ final class StorageReplica implements ShardReplica {
         }
 
         @Override
-        public SeriesSums seriesSums(int window, int bucket) {
-            return view.seriesSums(window, bucket);
+        public SeriesSums seriesSums(int window, int bucket, SliceSet slices) {
+            return view.seriesSums(window, bucket, slices);
         }
 
         @Override
-        public Optional<SubcellSums> subcellSums() {
-            return view.subcellSums();
+        public List<CellDigest> sliceSums(int window, int bucket) {
+            return view.sliceSums(window, bucket);
+        }
+
+        @Override
+        public List<SeriesCount> seriesCounts(int window, int bucket) {
+            return view.seriesCounts(window, bucket);
+        }
+
+        @Override
+        public Optional<SubcellSums> subcellSums(long windows) {
+            return view.subcellSums(windows);
         }
 
         @Override

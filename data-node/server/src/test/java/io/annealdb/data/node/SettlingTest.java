@@ -504,6 +504,24 @@ class SettlingTest {
     }
 
     @Test
+    void aResetOfACopyWithNewWritesAloneHasNoBlockReadByTheOthers() throws Exception {
+        long at = settle();
+        cluster.crash(3);
+        cluster.disk(3).remove("data/db/autogen/1");
+        cluster.disk(3).remove("wal/db/autogen/1");
+        cluster.start(3);
+        pass(1);
+        write("m v=3 " + (T0 + 2));
+        shard(1).flush();
+        shard(1).root();
+        long before = shard(1).blocksRead();
+
+        assertThat(reset(at).pointsDropped()).isZero();
+        assertThat(shard(1).blocksRead()).isEqualTo(before);
+        assertThat(shard(3).health()).isEqualTo(ShardHealth.MISSING);
+    }
+
+    @Test
     void aResetKeepsWhatOneOfTheOthersStillHolds() throws Exception {
         long at = anOwnerFromThePast();
         shard(2).store(old("m v=7 " + (T0 + 5)));

@@ -106,6 +106,21 @@ public final class CacheRuns {
         return ordered(cache, places, first, false, CachedSeries.NO_ROW);
     }
 
+    /** Those of them with a time in {@code [from, to]}. */
+    public CacheRuns between(long from, long to) {
+        int begin = 0;
+        while (begin < rows() && time(begin) < from) {
+            begin++;
+        }
+        int end = rows();
+        while (end > begin && time(end - 1) > to) {
+            end--;
+        }
+        long[] picked = Arrays.copyOfRange(places, first + begin, first + end);
+        return new CacheRuns(
+                cache, picked, 0, unique || isUnique(cache, picked, 0), CachedSeries.NO_ROW);
+    }
+
     /** Those of them that are stamped at or below a clock value. */
     public CacheRuns upTo(long hlc) {
         long[] picked = new long[rows()];

@@ -55,6 +55,11 @@ final class HeldSettling implements Settling {
     }
 
     @Override
+    public CellSet cellsUpTo(long hlc) {
+        return held.ask(shard -> shard.settling().cellsUpTo(hlc));
+    }
+
+    @Override
     public void rememberAnswer(String repairId, long hlc, CellSet leftOut, ShardRoot root)
             throws IOException {
         held.work(shard -> shard.settling().rememberAnswer(repairId, hlc, leftOut, root));

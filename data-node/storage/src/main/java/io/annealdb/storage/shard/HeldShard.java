@@ -17,6 +17,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.SummedView;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.read.RestingSums;
@@ -481,6 +482,13 @@ public final class HeldShard implements Shard {
     @Override
     public DigestGrid digest() throws IOException {
         return use(LocalShard::digest);
+    }
+
+    @Override
+    public SummedView summedView() throws IOException {
+        SummedView view = use(LocalShard::summedView);
+        read = true;
+        return view;
     }
 
     @Override

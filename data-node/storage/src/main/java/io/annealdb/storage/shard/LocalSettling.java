@@ -71,6 +71,13 @@ final class LocalSettling implements Settling {
     }
 
     @Override
+    public CellSet cellsUpTo(long hlc) {
+        try (Snapshot snapshot = shard.snapshot()) {
+            return OpenCells.withValuesUpTo(snapshot, shard.spec().grid(), hlc);
+        }
+    }
+
+    @Override
     public void rememberAnswer(String repairId, long hlc, CellSet leftOut, ShardRoot root)
             throws IOException {
         makeDurable();

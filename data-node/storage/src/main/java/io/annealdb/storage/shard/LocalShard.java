@@ -19,6 +19,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
+import io.annealdb.storage.SummedView;
 import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.read.LocalPins;
 import io.annealdb.storage.shard.read.LocalView;
@@ -204,8 +205,23 @@ public final class LocalShard implements Shard {
         state.lock().lock();
         try {
             state.checkOpen();
+            return viewOf(state.snapshot());
+        } finally {
+            state.lock().unlock();
+        }
+    }
+
+    @Override
+    public SummedView summedView() throws IOException {
+        state.checkOpen();
+        return roots.summed(this::viewOf);
+    }
+
+    private LocalView viewOf(Snapshot snapshot) {
+        state.lock().lock();
+        try {
             return new LocalView(
-                    state.snapshot(),
+                    snapshot,
                     state.spec().grid(),
                     state.services().index(),
                     subcells,

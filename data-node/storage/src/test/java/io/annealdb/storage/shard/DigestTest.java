@@ -9,16 +9,22 @@ import io.annealdb.points.RowSink;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.TimeRange;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.ShardView;
+import io.annealdb.storage.SummedView;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
 import io.annealdb.storage.testing.ModelShard;
 import io.annealdb.storage.testing.RandomRows;
+import io.annealdb.storage.testing.ShardReads;
 import io.annealdb.storage.testing.StepScheduler;
 import io.annealdb.storage.testing.Tallies;
 import io.annealdb.storage.testing.TestEngine;
@@ -113,6 +119,66 @@ class DigestTest {
         assertThat(flushed[0]).isTrue();
         assertThat(root).isEqualTo(before);
         assertThat(shard.root()).isEqualTo(before);
+    }
+
+    @Test
+    void aSummedViewShowsNothingThatItsSumsMiss() throws IOException {
+        open();
+        store(rows.mixed(100));
+        shard.flush();
+        shard.root();
+        delete(new Delete(rows.nextStamp(), new SeriesPredicate.Every(), 0, 300));
+        var before = model.visible();
+        ShardRoot root = model.root();
+        meanwhile = () -> store(rows.mixed(50));
+        SummedView summed = shard.summedView();
+        assertThat(model.root()).isNotEqualTo(root);
+        shard.compactFully();
+        try (ShardView view = summed.view()) {
+            assertThat(ShardReads.versions(view)).isEqualTo(before);
+            assertThat(summed.sums().total()).isEqualTo(root.content());
+        }
+    }
+
+    @Test
+    void aWriteThatAllAgentsRepeatCostsItsBlocksAndNotItsWindow() throws IOException {
+        GridGeometry grid = new GridGeometry(new TimeRange(0, 64_000), TestEngine.GRID.key());
+        ShardSpec spec = new ShardSpec(new ShardId(8), "nab", "autogen", grid);
+        Fixture fixture =
+                new Fixture(1, new TestOptions().rowsPerBlock(10).compactAtFiles(99).build());
+        ModelShard expected = new ModelShard(grid);
+        Shard deep = fixture.engine.openOrCreate(spec);
+        for (Rows batch : List.of(ticks(0, 500), ticks(5, 6), ticks(600, 601))) {
+            deep.store(batch);
+            expected.store(batch);
+            if (batch.minTime() == 0) {
+                deep.flush();
+            }
+        }
+        assertThat(deep.root()).isEqualTo(expected.root());
+        assertThat(deep.blocksRead()).as("in a cache").isLessThan(100);
+
+        deep.flush();
+        fixture.restart();
+        deep = fixture.engine.openOrCreate(spec);
+        assertThat(deep.root()).isEqualTo(expected.root());
+        assertThat(deep.blocksRead()).as("in a file").isLessThan(200);
+    }
+
+    /** Of 20 series. */
+    private Rows ticks(int from, int to) {
+        Rows.Builder batch = Rows.builder();
+        Stamp stamp = rows.nextStamp();
+        for (int host = 0; host < 20; host++) {
+            for (int tick = from; tick < to; tick++) {
+                batch.add(
+                        SeriesKey.of("cpu", Map.of("host", "h" + host)),
+                        tick,
+                        stamp,
+                        Map.of("a", new FieldValue.FloatValue(tick)));
+            }
+        }
+        return batch.build();
     }
 
     private void flush() {

@@ -11,11 +11,11 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.TagValue;
-import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.Forgetting;
@@ -62,7 +62,7 @@ public final class ShardReads {
                                     .toList());
         }
         assertThat(shard.root()).isEqualTo(model.root(shard.settling().settled()));
-        assertSeriesSumsAddUp(shard);
+        CellReads.assertAddUp(shard, visible.keySet());
         assertSubcellsAddUp(shard);
     }
 
@@ -233,30 +233,11 @@ public final class ShardReads {
         return found;
     }
 
-    private static void assertSeriesSumsAddUp(Shard shard) throws IOException {
-        DigestGrid grid = shard.digest();
-        try (ShardView view = shard.view()) {
-            for (int window = 0; window < GridGeometry.WINDOWS; window += 7) {
-                for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
-                    CellDigest cell = grid.cell(window, bucket);
-                    if (cell.values() > 0) {
-                        SeriesSums sums = view.seriesSums(window, bucket);
-                        CellDigest total = CellDigest.EMPTY;
-                        for (int place = 0; place < sums.size(); place++) {
-                            total = total.plus(sums.sum(place));
-                        }
-                        assertThat(total).isEqualTo(cell);
-                    }
-                }
-            }
-        }
-    }
-
     /** All of them come to the cell; of a view narrowed to half of them the series do. */
     private static void assertSubcellsAddUp(Shard shard) throws IOException {
         DigestGrid grid = shard.digest();
         try (ShardView view = shard.view()) {
-            Optional<SubcellSums> sums = view.subcellSums();
+            Optional<SubcellSums> sums = view.subcellSums(-1);
             if (sums.isPresent()) {
                 SubcellSums known = sums.get();
                 SubcellSet.Builder half = new SubcellSet.Builder(known.bits() - 1, CellSet.ALL);
@@ -285,7 +266,7 @@ public final class ShardReads {
             }
             assertThat(all).isEqualTo(grid.cell(window, bucket).version());
             if (all != 0) {
-                SeriesSums series = view.seriesSums(window, bucket);
+                SeriesSums series = view.seriesSums(window, bucket, SliceSet.ALL);
                 for (int place = 0; place < series.size(); place++) {
                     narrowed -= series.sum(place).version();
                 }

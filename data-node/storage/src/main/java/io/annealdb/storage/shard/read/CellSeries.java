@@ -4,13 +4,17 @@ import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -37,6 +41,7 @@ final class CellSeries {
     private final Map<Integer, SeriesSums> ahead = new HashMap<>();
     private int next = -1; // the cell behind those that were summed last
     private int step = 1;
+    private SliceSet slices = SliceSet.ALL; // of the cells that were summed last
 
     CellSeries(Snapshot snapshot, SeriesIndex index, GridGeometry geometry, CellMembers members) {
         this.snapshot = snapshot;
@@ -45,7 +50,45 @@ final class CellSeries {
         this.members = members;
     }
 
-    SeriesSums of(int window, int bucket) {
+    /** What the series of a cell come to together in each slice of its window. */
+    List<CellDigest> bySlice(int window, int bucket) {
+        GridSum sum = new GridSum(geometry.slicesOf(window));
+        SeriesReader reader = readerOf(window);
+        SeriesReader.Wanted wanted =
+                SeriesReader.Wanted.versions(
+                        geometry.windowStart(window), geometry.windowLast(window));
+        DigestGrid grid = new DigestGrid();
+        index.forEachKey(
+                members.of(window, bucket),
+                (key, id) -> {
+                    SeriesHash hash = sum.hash().series(key);
+                    reader.startAll(key, id, wanted);
+                    while (reader.next()) {
+                        sum.add(grid, hash, reader.rows());
+                    }
+                });
+        return IntStream.range(0, SliceSet.SLICES)
+                .mapToObj(slice -> grid.cell(slice, bucket))
+                .toList();
+    }
+
+    List<SeriesCount> counts(int window, int bucket) {
+        return new SeriesCounter(
+                        snapshot, index, geometry.windowStart(window), geometry.windowLast(window))
+                .count(members.of(window, bucket));
+    }
+
+    private SeriesReader readerOf(int window) {
+        return new SeriesReader(
+                snapshot.between(geometry.windowStart(window), geometry.windowLast(window)));
+    }
+
+    SeriesSums of(int window, int bucket, SliceSet wanted) {
+        if (!wanted.equals(slices)) {
+            slices = wanted;
+            ahead.clear();
+            next = -1;
+        }
         int cell = CellReader.cell(window, bucket);
         SeriesSums known = ahead.remove(cell);
         if (known == null) {
@@ -76,20 +119,21 @@ final class CellSeries {
     private void sum(int window, RoaringBitmap some, int from, int to) {
         SeriesSums.Builder[] sums = new SeriesSums.Builder[GridGeometry.BUCKETS];
         Arrays.setAll(sums, bucket -> new SeriesSums.Builder());
-        SeriesReader.Wanted wanted =
-                SeriesReader.Wanted.versions(
-                        geometry.windowStart(window), geometry.windowLast(window));
+        List<SliceSet.Span> spans = slices.spans(geometry, window);
         GridSum sum = new GridSum(geometry);
-        SeriesReader reader = new SeriesReader(snapshot);
+        SeriesReader reader = readerOf(window);
         DigestGrid grid = new DigestGrid();
         index.forEachKey(
                 some,
                 (key, id) -> {
                     SeriesHash hash = sum.hash().series(key);
                     int bucket = GridGeometry.bucket(hash);
-                    reader.startAll(key, id, wanted);
-                    while (reader.next()) {
-                        sum.add(grid, hash, reader.rows());
+                    for (SliceSet.Span span : spans) {
+                        reader.startAll(
+                                key, id, SeriesReader.Wanted.versions(span.first(), span.last()));
+                        while (reader.next()) {
+                            sum.add(grid, hash, reader.rows());
+                        }
                     }
                     CellDigest cell = grid.cell(window, bucket);
                     if (cell.values() > 0) {

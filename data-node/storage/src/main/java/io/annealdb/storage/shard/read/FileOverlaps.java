@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.storage.index.SeriesIndex;
@@ -24,15 +25,24 @@ record FileOverlaps(DigestGrid correction, BitSet dirty) {
      */
     private static final int SHARED_PART = 4;
 
-    static FileOverlaps read(Snapshot snapshot, GridGeometry geometry, SeriesIndex index) {
+    /** Series with fewer values cost no less to correct for a brief time than to read. */
+    private static final int DEEP_VALUES_MIN = 256;
+
+    /**
+     * @param flushesWait whether the digest's lock is held: cells are read without it
+     */
+    static FileOverlaps read(
+            Snapshot snapshot, GridGeometry geometry, SeriesIndex index, boolean flushesWait) {
         DigestGrid correction = new DigestGrid();
         RoaringBitmap series = OverlappingSeries.of(snapshot);
         if (series.isEmpty()) {
             return new FileOverlaps(correction, new BitSet());
         }
-        boolean few =
-                series.getLongCardinality()
-                        < snapshot.withoutCaches().ids().getLongCardinality() / SHARED_PART;
+        long held = snapshot.withoutCaches().ids().getLongCardinality();
+        boolean few = series.getLongCardinality() < held / SHARED_PART;
+        long values =
+                snapshot.files().stream().mapToLong(each -> each.file().summary().values()).sum();
+        boolean deep = !flushesWait && values >= DEEP_VALUES_MIN * held;
         GridSum sum = new GridSum(geometry);
         SharedSums shared = new SharedSums(snapshot, sum);
         DirtyCells dirty = new DirtyCells(geometry, index, sum.hash());
@@ -40,8 +50,10 @@ record FileOverlaps(DigestGrid correction, BitSet dirty) {
         index.forEachKey(
                 series,
                 (key, id) -> {
-                    for (Range<Long> times : collisions.inFiles(id).asRanges()) {
-                        if (few) {
+                    RangeSet<Long> all = collisions.inFiles(id);
+                    boolean bySeries = few || deep && areBrief(all, geometry);
+                    for (Range<Long> times : all.asRanges()) {
+                        if (bySeries) {
                             shared.mergeFiles(
                                     key, id, times.lowerEndpoint(), times.upperEndpoint());
                         } else {
@@ -54,5 +66,14 @@ record FileOverlaps(DigestGrid correction, BitSet dirty) {
                 });
         shared.correct(correction);
         return new FileOverlaps(correction, dirty.take());
+    }
+
+    /** Whether they are together, as where agents have repeated a write. */
+    private static boolean areBrief(RangeSet<Long> times, GridGeometry geometry) {
+        long nanos =
+                times.asRanges().stream()
+                        .mapToLong(range -> range.upperEndpoint() - range.lowerEndpoint())
+                        .sum();
+        return SharedSums.isBrief(geometry, nanos);
     }
 }

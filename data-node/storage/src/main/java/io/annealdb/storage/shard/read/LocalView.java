@@ -11,8 +11,11 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
+import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.ShardView;
@@ -68,9 +71,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private final List<SnapshotSeries> byTime = new CopyOnWriteArrayList<>(); // with all
     private SeriesReader probe; // null until it is needed
 
-    private CellSeries cells; // null until asked for
-    private Optional<SnapshotSubcells> subcells; // null until asked for
-    private SubcellSet narrowed = SubcellSet.ALL;
+    private ComparedCells cells; // null until asked for
 
     private boolean closed;
 
@@ -372,33 +373,35 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public SeriesSums seriesSums(int window, int bucket) {
-        if (cells == null) {
-            CellMembers members =
-                    subcells()
-                            .map(known -> CellMembers.of(known, narrowed))
-                            .orElseGet(() -> CellMembers.of(held(), index, geometry));
-            cells = new CellSeries(snapshot, index, geometry, members);
-        }
-        return cells.of(window, bucket);
-    }
-
-    private Optional<SnapshotSubcells> subcells() {
-        if (subcells == null) {
-            subcells = subcellReader.of(snapshot);
-        }
-        return subcells;
+    public SeriesSums seriesSums(int window, int bucket, SliceSet slices) {
+        return cells().in(window).of(window, bucket, slices);
     }
 
     @Override
-    public Optional<SubcellSums> subcellSums() {
-        return subcells().map(SnapshotSubcells::sums);
+    public List<CellDigest> sliceSums(int window, int bucket) {
+        return cells().in(window).bySlice(window, bucket);
+    }
+
+    @Override
+    public List<SeriesCount> seriesCounts(int window, int bucket) {
+        return cells().in(window).counts(window, bucket);
+    }
+
+    private ComparedCells cells() {
+        if (cells == null) {
+            cells = new ComparedCells(snapshot, geometry, index, subcellReader, this::held);
+        }
+        return cells;
+    }
+
+    @Override
+    public Optional<SubcellSums> subcellSums(long windows) {
+        return cells().subcellSums(windows);
     }
 
     @Override
     public void narrow(SubcellSet some) {
-        narrowed = some;
-        cells = null;
+        cells().narrow(some);
     }
 
     @Override

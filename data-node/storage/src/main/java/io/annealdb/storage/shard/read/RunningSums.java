@@ -3,7 +3,6 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.Delete;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.cache.CacheRuns;
@@ -29,6 +28,9 @@ final class RunningSums {
     /** One walk reads so many under the digest's lock, where cells would be read without it. */
     private static final int SHARED_BLOCKS_MAX = 1_024;
 
+    /** Or so many, where few rows of each are summed: a few seconds, in place of whole windows. */
+    private static final int BRIEF_BLOCKS_MAX = 1 << 18;
+
     /** Deleted series are read twice: where more than one of so many is, cells are read once. */
     private static final int DELETED_PART = 2;
 
@@ -44,6 +46,7 @@ final class RunningSums {
     private boolean overlapsPending;
     private long sharedLeft; // how many more series that walk corrects one by one
     private long sharedBlocksLeft; // and how many of their blocks it reads
+    private long briefBlocksLeft;
 
     // How many of the shard's first deletes the sums account for, in rows of files and of caches.
     private int deletesInFiles;
@@ -105,6 +108,7 @@ final class RunningSums {
     private void beginCorrections(Snapshot snapshot) {
         collisions = new TimeCollisions(snapshot);
         sharedLeft = 0;
+        briefBlocksLeft = BRIEF_BLOCKS_MAX;
         for (ShardFile each : snapshot.files()) {
             BlockFile file = each.file();
             boolean large = !file.isLoaded() || file.seriesCount() > seriesMax;
@@ -258,34 +262,59 @@ final class RunningSums {
      */
     private void overlapping(
             Snapshot snapshot, CachedSeries series, CacheRuns rows, boolean added) {
-        if (sharedLeft > 0
-                && sharedBlocksLeft > 0
-                && snapshot.deletesFor(series.key(), rows.minTime(), rows.maxTime()).isEmpty()) {
-            sharedLeft--;
-            sharedBlocksLeft -= blocksAmong(snapshot, series, rows);
+        if (snapshot.deletesFor(series.key(), rows.minTime(), rows.maxTime()).isEmpty()
+                && affords(snapshot, series, rows)) {
             shared(snapshot).merge(series, rows, added);
         } else {
             dirty.mark(rows, dirty.bucketOf(series.key()));
         }
     }
 
+    /** Whether this walk corrects one more series by itself; counts it if so. */
+    private boolean affords(Snapshot snapshot, CachedSeries series, CacheRuns rows) {
+        if (briefBlocksLeft > 0 && SharedSums.isBrief(geometry, rows.maxTime() - rows.minTime())) {
+            briefBlocksLeft -= blocksAmong(snapshot, series, rows);
+            return true;
+        }
+        if (sharedLeft > 0 && sharedBlocksLeft > 0) {
+            sharedLeft--;
+            sharedBlocksLeft -= blocksAmong(snapshot, series, rows);
+            return true;
+        }
+        return false;
+    }
+
+    /** Late rows apart from the others: hours that neither touches may lie between them. */
     private void addFresh(Snapshot snapshot, RowCache cache, CachedSeries series, CacheRuns fresh) {
-        SeriesHash hash = sum.hash().series(series.key());
         long before = newestBefore(snapshot, cache, series);
-        boolean anyBefore = before != Long.MIN_VALUE;
-        boolean clean =
-                fresh.unique()
-                        && (!anyBefore
-                                || fresh.minTime() > before
-                                || standsAlone(snapshot, series, fresh));
-        if (clean) {
-            List<Delete> deletes =
-                    snapshot.deletesFor(series.key(), fresh.minTime(), fresh.maxTime());
-            cached.add(fresh, fresh.anyBelow(deletes) ? deletes : List.of(), hash, grid);
+        if (before == Long.MIN_VALUE || fresh.minTime() > before) {
+            addRows(snapshot, series, fresh, fresh.unique());
         } else {
-            overlapping(snapshot, series, fresh, false);
+            CacheRuns late = fresh.between(Long.MIN_VALUE, before);
+            addRows(snapshot, series, late, late.unique() && standsAlone(snapshot, series, late));
+            if (fresh.maxTime() > before) {
+                CacheRuns newer = fresh.between(before + 1, Long.MAX_VALUE);
+                addRows(snapshot, series, newer, newer.unique());
+            }
         }
         series.digested(fresh.lastPlace(), Math.max(series.digestedMax(), fresh.maxTime()));
+    }
+
+    /**
+     * @param alone whether no other row of the series has the time of one
+     */
+    private void addRows(Snapshot snapshot, CachedSeries series, CacheRuns rows, boolean alone) {
+        if (alone) {
+            List<Delete> deletes =
+                    snapshot.deletesFor(series.key(), rows.minTime(), rows.maxTime());
+            cached.add(
+                    rows,
+                    rows.anyBelow(deletes) ? deletes : List.of(),
+                    sum.hash().series(series.key()),
+                    grid);
+        } else {
+            overlapping(snapshot, series, rows, false);
+        }
     }
 
     /**

@@ -6,6 +6,8 @@ import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.SummedView;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.ShardFile;
@@ -83,6 +85,12 @@ public final class ShardDigest {
         DigestGrid sums = new DigestGrid();
         KeptDeletes deletes = addUp(sums::add, Snapshot::kept);
         return new Sums(sums, deletes);
+    }
+
+    /** The same with a view of that snapshot. */
+    SummedView summed(Function<Snapshot, ShardView> viewOf) {
+        DigestGrid sums = new DigestGrid();
+        return addUp(sums::add, snapshot -> new SummedView(viewOf.apply(snapshot.retain()), sums));
     }
 
     /** The root alone: of a shard that rests it costs one walk over the cells, and copies none. */
@@ -184,7 +192,8 @@ public final class ShardDigest {
         try {
             if (begun.needsOverlaps()) {
                 long before = shard.watch().blocksRead();
-                FileOverlaps overlaps = FileOverlaps.read(snapshot, geometry, index);
+                FileOverlaps overlaps =
+                        FileOverlaps.read(snapshot, geometry, index, Thread.holdsLock(this));
                 long blocks = shard.watch().blocksRead() - before;
                 synchronized (this) {
                     begun.addOverlaps(overlaps);

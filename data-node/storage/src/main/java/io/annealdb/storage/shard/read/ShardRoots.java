@@ -4,8 +4,12 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.SummedView;
 import io.annealdb.storage.shard.state.ShardState;
+import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What a shard tells others of its content, to be compared; the last root is remembered. */
 public final class ShardRoots {
@@ -26,6 +30,16 @@ public final class ShardRoots {
         return digest.now().grid();
     }
 
+    /**
+     * @param viewOf takes over a snapshot
+     */
+    public SummedView summed(Function<Snapshot, ShardView> viewOf) {
+        shard.watch().setAside();
+        SummedView summed = digest.summed(viewOf);
+        forgetIfSmall();
+        return summed;
+    }
+
     public ShardRoot root(SettledCells others) {
         shard.watch().setAside();
         RootParts now = parts();
@@ -38,10 +52,14 @@ public final class ShardRoots {
         if (settled == now.settled() && now.areSame(parts())) {
             knownRoot = Optional.of(new KnownRoot(now, root));
         }
+        forgetIfSmall();
+        return root;
+    }
+
+    private void forgetIfSmall() {
         if (shard.files().files().isEmpty() && shard.rowCount() < SUMMED_ANEW) {
             digest.forget();
         }
-        return root;
     }
 
     public ShardRoot rootLeavingOut(CellSet leftOut) {

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.DigestGrid;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
@@ -18,6 +19,9 @@ import java.util.List;
  * alone, where a cell has a 64th of all. No delete may reach the rows. For one thread.
  */
 final class SharedSums {
+    /** A correction reads up to three times. */
+    private static final int BRIEF_PART = 4;
+
     private final Snapshot snapshot;
     private final GridSum sum;
     private final SeriesReader merged;
@@ -38,6 +42,11 @@ final class SharedSums {
 
     private static SeriesReader reader(List<ShardFile> some) {
         return new SeriesReader(Snapshot.ofFiles(some, KeptDeletes.NONE));
+    }
+
+    /** Whether a series costs less to correct over that time than its window costs to read. */
+    static boolean isBrief(GridGeometry geometry, long nanos) {
+        return Long.compareUnsigned(nanos, geometry.windowNanos() / BRIEF_PART) < 0;
     }
 
     /** Of a series of which each file's own sum was added. */

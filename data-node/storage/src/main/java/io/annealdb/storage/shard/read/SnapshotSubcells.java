@@ -67,6 +67,7 @@ final class SnapshotSubcells {
     /**
      * @param ofFiles in the order of the snapshot's files; all of the geometry
      * @param sums the own sums of all files together; they are corrected
+     * @param series of the shard, of which the snapshot may be a part
      * @return empty if too much would have to be corrected
      */
     static Optional<SnapshotSubcells> of(
@@ -74,11 +75,11 @@ final class SnapshotSubcells {
             GridGeometry geometry,
             SeriesIndex index,
             List<FileSubcells> ofFiles,
-            SubcellSums sums) {
+            SubcellSums sums,
+            long series) {
         SnapshotSubcells subcells = new SnapshotSubcells(snapshot, geometry, index, ofFiles, sums);
         RoaringBitmap overlapping = subcells.overlapping();
-        long overlappingMax =
-                Math.max(CORRECTED_ANYWAY, snapshot.ids().getLongCardinality() / CORRECTED_SHARE);
+        long overlappingMax = Math.max(CORRECTED_ANYWAY, series / CORRECTED_SHARE);
         if (overlapping.getLongCardinality() > overlappingMax) {
             return Optional.empty();
         }

@@ -44,12 +44,16 @@ public final class SubcellReader {
         this.services = services;
     }
 
-    /** Empty if the shard is small, or they are not to be had. */
-    Optional<SnapshotSubcells> of(Snapshot snapshot) {
+    /**
+     * Empty if the shard is small, or they are not to be had.
+     *
+     * @param series of the shard, of which the snapshot may be a part
+     */
+    Optional<SnapshotSubcells> of(Snapshot snapshot, long series) {
         snapshot.load();
         List<ShardFile> files = snapshot.files();
         long check = FileSummary.geometryCheck(geometry);
-        long series = snapshot.ids().getLongCardinality();
+
         if (series <= services.options().subcellsFrom()
                 || files.stream().anyMatch(file -> file.file().summary().geometry() != check)) {
             return Optional.empty();
@@ -76,7 +80,8 @@ public final class SubcellReader {
             }
         }
         return all
-                ? SnapshotSubcells.of(snapshot, geometry, services.index(), List.of(subcells), sums)
+                ? SnapshotSubcells.of(
+                        snapshot, geometry, services.index(), List.of(subcells), sums, series)
                 : Optional.empty();
     }
 

@@ -37,6 +37,12 @@ public record Snapshot(
                 kept);
     }
 
+    /** Itself, to be closed once more. */
+    public Snapshot retain() {
+        files.forEach(file -> file.file().pin());
+        return this;
+    }
+
     /** Files alone, which the caller keeps open. */
     public static Snapshot ofFiles(List<ShardFile> files, KeptDeletes deletes) {
         return new Snapshot(files, new RowCache(), 0, null, 0, deletes);
@@ -60,13 +66,26 @@ public record Snapshot(
      * included; itself if there are none such. Not to be closed.
      */
     public Snapshot between(long from, long to) {
+        return reaching((first, last) -> first <= to && from <= last);
+    }
+
+    /** Some times. */
+    @FunctionalInterface
+    public interface Times {
+        /** Whether one lies in that range, both ends included. */
+        boolean anyIn(long first, long last);
+    }
+
+    /** As {@link #between}, of any times. */
+    public Snapshot reaching(Times times) {
         List<ShardFile> within =
                 Each.filter(
                         files,
                         each ->
-                                each.file().summary().minTime() <= to
-                                        && from <= each.file().summary().maxTime());
-        if (hasCachedRows() && !overlaps(active, from, to) && !overlaps(flushing, from, to)) {
+                                times.anyIn(
+                                        each.file().summary().minTime(),
+                                        each.file().summary().maxTime()));
+        if (hasCachedRows() && !overlaps(active, times) && !overlaps(flushing, times)) {
             return ofFiles(within, kept);
         }
         return within.size() == files.size()
@@ -74,8 +93,8 @@ public record Snapshot(
                 : new Snapshot(within, active, activeMark, flushing, flushingMark, kept);
     }
 
-    private static boolean overlaps(RowCache cache, long from, long to) {
-        return cache != null && cache.minTime() <= to && from <= cache.maxTime();
+    private static boolean overlaps(RowCache cache, Times times) {
+        return cache != null && times.anyIn(cache.minTime(), cache.maxTime());
     }
 
     public List<Delete> deletes() {

@@ -1,0 +1,86 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.SubcellSet;
+import io.annealdb.points.digest.SubcellSums;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.state.Snapshot;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * The cells and subcells of a snapshot for one comparison. Subcells are summed of the files that
+ * reach into the windows which differ: the rest of the week costs nothing. For one thread.
+ */
+final class ComparedCells {
+    private static final long ALL_WINDOWS = -1;
+
+    private final Snapshot snapshot;
+    private final GridGeometry geometry;
+    private final SeriesIndex index;
+    private final SubcellReader subcellReader;
+    private final Supplier<RoaringBitmap> held;
+
+    private long windows; // a bit for each that the subcells are valid in
+    private Optional<SnapshotSubcells> subcells = Optional.empty();
+    private SubcellSet narrowed = SubcellSet.ALL;
+    private CellSeries cells; // null until asked for
+
+    /**
+     * @param held all series of the snapshot
+     */
+    ComparedCells(
+            Snapshot snapshot,
+            GridGeometry geometry,
+            SeriesIndex index,
+            SubcellReader subcellReader,
+            Supplier<RoaringBitmap> held) {
+        this.snapshot = snapshot;
+        this.geometry = geometry;
+        this.index = index;
+        this.subcellReader = subcellReader;
+        this.held = held;
+    }
+
+    Optional<SubcellSums> subcellSums(long wanted) {
+        cover(wanted);
+        return subcells.map(SnapshotSubcells::sums);
+    }
+
+    void narrow(SubcellSet some) {
+        narrowed = some;
+        cells = null;
+    }
+
+    /** For the cells of that window. */
+    CellSeries in(int window) {
+        if ((windows >>> window & 1) == 0) {
+            cover(ALL_WINDOWS);
+        }
+        if (cells == null) {
+            CellMembers members =
+                    subcells.map(known -> CellMembers.of(known, narrowed))
+                            .orElseGet(() -> CellMembers.of(held.get(), index, geometry));
+            cells = new CellSeries(snapshot, index, geometry, members);
+        }
+        return cells;
+    }
+
+    private void cover(long wanted) {
+        long all = windows | wanted;
+        if (all != windows) {
+            subcells =
+                    subcellReader.of(
+                            snapshot.reaching((first, last) -> (all & windowsOf(first, last)) != 0),
+                            snapshot.ids().getLongCardinality());
+            windows = all;
+            cells = null;
+        }
+    }
+
+    private long windowsOf(long first, long last) {
+        return ALL_WINDOWS << geometry.window(first)
+                & ALL_WINDOWS >>> GridGeometry.WINDOWS - 1 - geometry.window(last);
+    }
+}

@@ -1,0 +1,104 @@
+package io.annealdb.storage.testing;
+
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.digest.CellDigest;
+import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.SubcellSums;
+import io.annealdb.storage.Shard;
+import io.annealdb.storage.ShardView;
+import io.annealdb.storage.SummedView;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Holds what a comparison reads of cells against a shard's sums and its model. */
+final class CellReads {
+    private static final int CELLS_MAX = 12;
+
+    private CellReads() {}
+
+    static void assertAddUp(Shard shard, Set<ModelShard.Place> visible) throws IOException {
+        GridGeometry grid = shard.spec().grid();
+        ItemHash hash = new ItemHash(grid.key());
+        Map<Integer, List<ModelShard.Place>> byCell =
+                visible.stream()
+                        .collect(
+                                groupingBy(
+                                        place ->
+                                                grid.window(place.time()) * GridGeometry.BUCKETS
+                                                        + GridGeometry.bucket(
+                                                                hash.series(place.series()))));
+        Random random = new Random(visible.size());
+        List<Integer> cells = new ArrayList<>(byCell.keySet());
+        Collections.shuffle(cells, random);
+        SummedView summed = shard.summedView();
+        try (ShardView view = summed.view()) {
+            for (int cell : cells.subList(0, Math.min(CELLS_MAX, cells.size()))) {
+                int window = cell / GridGeometry.BUCKETS;
+                int bucket = cell % GridGeometry.BUCKETS;
+                CellDigest sum = summed.sums().cell(window, bucket);
+                if (cell == cells.get(0)) {
+                    view.subcellSums(1L << window)
+                            .ifPresent(
+                                    subcells ->
+                                            assertThat(version(subcells, window, bucket))
+                                                    .isEqualTo(sum.version()));
+                }
+                assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total()).isEqualTo(sum);
+                List<CellDigest> slices = view.sliceSums(window, bucket);
+                assertThat(total(slices, SliceSet.ALL)).isEqualTo(sum);
+                SliceSet some = new SliceSet(random.nextLong());
+                assertThat(view.seriesSums(window, bucket, some).total())
+                        .isEqualTo(total(slices, some));
+                assertThat(view.seriesCounts(window, bucket)).isEqualTo(counts(byCell.get(cell)));
+            }
+        }
+    }
+
+    private static long version(SubcellSums sums, int window, int bucket) {
+        return IntStream.range(
+                        SubcellSums.first(bucket, sums.bits()),
+                        SubcellSums.first(bucket + 1, sums.bits()))
+                .mapToLong(i -> sums.sum(window, i))
+                .sum();
+    }
+
+    private static CellDigest total(List<CellDigest> slices, SliceSet some) {
+        return IntStream.range(0, SliceSet.SLICES)
+                .filter(some::contains)
+                .mapToObj(slices::get)
+                .reduce(CellDigest.EMPTY, CellDigest::plus);
+    }
+
+    private static List<SeriesCount> counts(List<ModelShard.Place> places) {
+        List<SeriesCount> counts = new ArrayList<>();
+        new TreeMap<>(places.stream().collect(groupingBy(ModelShard.Place::series)))
+                .forEach(
+                        (series, values) -> {
+                            var times =
+                                    values.stream()
+                                            .mapToLong(ModelShard.Place::time)
+                                            .distinct()
+                                            .summaryStatistics();
+                            counts.add(
+                                    new SeriesCount(
+                                            series,
+                                            times.getCount(),
+                                            values.size(),
+                                            times.getMin(),
+                                            times.getMax()));
+                        });
+        return counts;
+    }
+}

@@ -1,0 +1,158 @@
+package io.annealdb.repair.hop;
+
+import io.annealdb.points.digest.CellDigest;
+import io.annealdb.points.digest.SeriesSums;
+import io.annealdb.points.digest.SliceSet;
+import io.annealdb.repair.compare.ReplicaSnapshot;
+import io.annealdb.repair.message.Answer;
+import io.annealdb.repair.message.Cell;
+import io.annealdb.repair.message.Question;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Narrows the differing cells of one window to the slices of time in which they differ.
+ *
+ * <p>An owner that was unreachable has missed the same minutes of every series. So one cell is
+ * summed slice by slice, and the slices that differ there are the guess for the others. Both sides
+ * sum these slices of a cell and subtract them from its known sum: equal remainders prove that
+ * nothing else differs, without reading it. Nor need anything be compared where this node has no
+ * value, as after the loss of its disk. A wrong guess costs work and changes no result.
+ */
+final class SliceExchange {
+    /** Each span of slices decodes its blocks anew. */
+    private static final int SPANS_MAX = 8;
+
+    /** In a window with scattered differences, one cell of so many is summed by slice in vain. */
+    private static final int CELLS_PER_PROBE = 8;
+
+    /**
+     * What a window takes to be worth narrowing.
+     *
+     * @param cells that differ in it
+     * @param cellValues of one of them
+     * @param seriesValues of a series there, on average
+     */
+    record Thresholds(int cells, long cellValues, long seriesValues) {
+        static final Thresholds DEFAULT = new Thresholds(16, 8_192, 64);
+
+        /** For a successor that does not know slices. */
+        static final Thresholds NEVER = new Thresholds(Integer.MAX_VALUE, 0, 0);
+    }
+
+    /**
+     * Slices outside which the successor misses nothing of a cell, and the sums of this node's
+     * series in them.
+     */
+    record Narrowed(SliceSet slices, SeriesSums sums) {}
+
+    private final ReplicaSnapshot snapshot;
+    private final HopTalk talk;
+    private final Thresholds thresholds;
+    private final int salt;
+
+    private int probesLeft;
+    private SliceSet guess = SliceSet.NONE;
+
+    /**
+     * @param cells how many differ in the window
+     */
+    SliceExchange(
+            ReplicaSnapshot snapshot, HopTalk talk, Thresholds thresholds, int cells, int salt) {
+        this.snapshot = snapshot;
+        this.talk = talk;
+        this.thresholds = thresholds;
+        this.salt = salt;
+        this.probesLeft = cells < thresholds.cells ? 0 : 1 + cells / CELLS_PER_PROBE;
+    }
+
+    /**
+     * @param theirValues how many the successor has in the cell
+     */
+    Narrowed narrow(Cell cell, long theirValues) throws IOException {
+        if (guess.isEmpty()) {
+            Narrowed whole = read(cell, SliceSet.ALL);
+            return isDeep(whole.sums, theirValues - sumOf(cell).values()) && probe(cell)
+                    ? tryGuess(cell).orElse(whole)
+                    : whole;
+        }
+        Optional<Narrowed> narrowed = tryGuess(cell);
+        if (narrowed.isEmpty() && probesLeft == 0) {
+            guess = SliceSet.NONE;
+        } else if (narrowed.isEmpty() && probe(cell)) {
+            narrowed = tryGuess(cell);
+        }
+        return narrowed.isPresent() ? narrowed.get() : read(cell, SliceSet.ALL);
+    }
+
+    /** Also after a probe, in which the two sides may have summed different subcells. */
+    private Optional<Narrowed> tryGuess(Cell cell) throws IOException {
+        Narrowed guessed = read(cell, guess);
+        return holds(cell, guessed) ? Optional.of(guessed) : Optional.empty();
+    }
+
+    private boolean isDeep(SeriesSums own, long moreThere) {
+        return own.values() + Math.max(0, moreThere)
+                >= Math.max(thresholds.cellValues, thresholds.seriesValues * own.size());
+    }
+
+    private CellDigest sumOf(Cell cell) throws IOException {
+        return snapshot.digest().cell(cell.window(), cell.bucket());
+    }
+
+    private Narrowed read(Cell cell, SliceSet slices) throws IOException {
+        return new Narrowed(slices, snapshot.seriesSums(cell.window(), cell.bucket(), slices));
+    }
+
+    private boolean holds(Cell cell, Narrowed own) throws IOException {
+        CellDigest rest = sumOf(cell).minus(own.sums.total());
+        return rest.equals(CellDigest.EMPTY)
+                || ask(new Question.CellRest(salt, cell, own.slices), 1)
+                        .get(0)
+                        .equals(Salted.sum(rest, salt));
+    }
+
+    /** Widens the guess so that it holds for a cell, unless that would save little. */
+    private boolean probe(Cell cell) throws IOException {
+        if (probesLeft == 0) {
+            return false;
+        }
+        probesLeft--;
+        List<CellDigest> own = snapshot.sliceSums(cell.window(), cell.bucket());
+        List<Answer.Sum> theirs = ask(new Question.CellSlices(salt, cell), SliceSet.SLICES);
+        SliceSet differing = guess;
+        SliceSet occupied = guess;
+        long[] values = new long[SliceSet.SLICES];
+        for (int slice = 0; slice < SliceSet.SLICES; slice++) {
+            Answer.Sum ours = Salted.sum(own.get(slice), salt);
+            differing = ours.equals(theirs.get(slice)) ? differing : differing.with(slice);
+            occupied = ours.values() == 0 ? occupied : occupied.with(slice);
+            values[slice] = ours.values() + theirs.get(slice).values();
+        }
+        SliceSet wider = sumIn(occupied, values) < sumIn(differing, values) ? occupied : differing;
+        if (2 * sumIn(wider, values) > sumIn(SliceSet.ALL, values)
+                || wider.spanCount() > SPANS_MAX
+                || wider.equals(guess)) {
+            return false;
+        }
+        guess = wider;
+        return true;
+    }
+
+    private static long sumIn(SliceSet slices, long[] values) {
+        return IntStream.range(0, SliceSet.SLICES)
+                .filter(slices::contains)
+                .mapToLong(slice -> values[slice])
+                .sum();
+    }
+
+    private List<Answer.Sum> ask(Question question, int expected) throws IOException {
+        List<Answer.Sum> sums = talk.ask(question, Answer.Cells.class).cells();
+        if (sums.size() != expected) {
+            throw new IOException("the successor answered " + sums.size() + " sums to " + question);
+        }
+        return sums;
+    }
+}

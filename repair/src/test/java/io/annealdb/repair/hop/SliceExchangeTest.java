@@ -1,0 +1,201 @@
+package io.annealdb.repair.hop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.Delete;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.NodeId;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.Shape;
+import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SettledCells;
+import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.repair.compare.DifferenceListener;
+import io.annealdb.repair.compare.HopMonitor;
+import io.annealdb.repair.compare.ShardReplica;
+import io.annealdb.repair.compare.Throttle;
+import io.annealdb.repair.job.HopReport;
+import io.annealdb.repair.message.Answer;
+import io.annealdb.repair.message.AnswerCodec;
+import io.annealdb.repair.message.Question;
+import io.annealdb.repair.message.QuestionCodec;
+import io.annealdb.repair.ring.Hop;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SliceExchangeTest {
+    private static final SliceExchange.Thresholds ALWAYS = new SliceExchange.Thresholds(1, 0, 0);
+    private static final int TICKS = 40;
+
+    private int slicedQuestions;
+
+    private HopSource source(
+            ShardReplica from, LocalSuccessor to, SliceExchange.Thresholds slicing) {
+        to.onQuestion = asked -> slicedQuestions += asked instanceof Question.InSlices ? 1 : 0;
+        return new HopSource(
+                new Hop(new NodeId(1), new NodeId(2)),
+                from,
+                to,
+                Throttle.NONE,
+                InstantSource.fixed(Instant.EPOCH),
+                HopMonitor.SILENT,
+                slicing);
+    }
+
+    /**
+     * Two copies of one window, each with an outage, and a few values lost or overwritten
+     * elsewhere.
+     */
+    private static List<ModelReplica> afterOutages(long seed) {
+        Random random = new Random(ItemHash.mix(seed));
+        long start = List.of(0, 9, 63).get(random.nextInt(3)) * ModelReplica.GRID.windowNanos();
+        List<ModelReplica> copies = List.of(new ModelReplica(), new ModelReplica());
+        for (ModelReplica copy : copies) {
+            copy.sumSubcells(random.nextBoolean() ? 0 : 8);
+            boolean lostDisk = random.nextInt(5) == 0;
+            int down = lostDisk ? 0 : random.nextInt(TICKS);
+            int up = lostDisk ? TICKS - 4 : down + random.nextInt(5);
+            for (int series = 0; series < 30; series++) {
+                for (int tick = 0; tick < TICKS; tick++) {
+                    if ((tick < down || tick >= up) && random.nextInt(600) > 0) {
+                        // The first and the last lie outside the window.
+                        long time = start + (tick - 1) * 27_000_000L + series * 500_000L;
+                        put(copy, series, time, "a", tick);
+                        put(
+                                copy,
+                                series,
+                                time,
+                                "b",
+                                random.nextInt(tick == up ? 3 : 900) == 0 ? 99 : tick);
+                    }
+                }
+            }
+            if (random.nextInt(4) == 0) {
+                copy.store(
+                        new Delete(
+                                ModelReplica.stamp(70, 2),
+                                new SeriesPredicate.Every(),
+                                start,
+                                start + 60_000_000));
+            }
+        }
+        return copies;
+    }
+
+    private static void put(ModelReplica copy, int series, long time, String field, int version) {
+        copy.put(
+                new ModelReplica.Place(
+                        RandomReplicas.series(series),
+                        time,
+                        new Shape.Column(field, FieldType.STRING)),
+                new ModelReplica.Held(ModelReplica.stamp(1 + version, 1), "v" + version));
+    }
+
+    private List<Object> outcome(long seed, SliceExchange.Thresholds slicing) throws IOException {
+        List<ModelReplica> copies = afterOutages(seed);
+        LocalSuccessor successor = LocalSuccessor.of(copies.get(1));
+        List<Object> outcome = new ArrayList<>();
+        outcome.add(source(copies.get(0), successor, slicing).dryRun(outcome::add).difference());
+        outcome.add(source(copies.get(0), successor, slicing).run().found());
+        outcome.add(successor.chunkBytes);
+        outcome.add(copies.get(1).visible());
+        return outcome;
+    }
+
+    @Test
+    void slicesChangeNothingOfWhatIsFoundAndSent() throws IOException {
+        for (int seed = 0; seed < 40; seed++) {
+            assertThat(outcome(seed, ALWAYS))
+                    .as("seed %d", seed)
+                    .isEqualTo(outcome(seed, SliceExchange.Thresholds.NEVER));
+        }
+        assertThat(slicedQuestions).isGreaterThan(200);
+    }
+
+    @Test
+    void aSuccessorThatForgetsTheComparisonBeforeEachQuestionGetsTheSame() throws IOException {
+        for (int seed = 0; seed < 3; seed++) {
+            List<ModelReplica> copies = afterOutages(seed);
+            LocalSuccessor successor = LocalSuccessor.of(copies.get(1));
+            var expected = source(copies.get(0), successor, ALWAYS).dryRun(DifferenceListener.NONE);
+            HopSource source = source(copies.get(0), successor, ALWAYS);
+            successor.onQuestion = asked -> successor.answers.close();
+            assertThat(source.dryRun(DifferenceListener.NONE).difference())
+                    .isEqualTo(expected.difference());
+        }
+        assertThat(slicedQuestions).isPositive();
+    }
+
+    @Test
+    void aSourceOfAnEarlierReleaseIsNotOfferedSlices() throws IOException {
+        var asked =
+                new Question.Compare(1, ShardRoot.EMPTY, true, SettledCells.NONE, 0, true, false);
+        byte[] answer = LocalSuccessor.of(afterOutages(1).get(0)).ask(QuestionCodec.encode(asked));
+        assertThat(((Answer.ContentDiffers) AnswerCodec.decode(answer)).slices()).isFalse();
+    }
+
+    @Test
+    void aLostMinuteCostsItsSlicesInBothDirections() throws IOException {
+        var pair =
+                new RegularReplica.Collector(1_000, 60_480, false)
+                        .lacking(PointSet.block(0, 1_000, 5_000, 5_006));
+        assertThat(hop(pair.source(), pair.successor()).pointsSent()).isEqualTo(6_000);
+        assertThat(hop(pair.successor(), pair.source()).pointsSent()).isZero();
+        assertThat(pair.source().rowsRead()).isLessThan(2 * 945_000 / 20);
+    }
+
+    @Test
+    void aCopyWithTheLastMinuteAloneHasLittleReadOfTheOther() throws IOException {
+        var pair =
+                new RegularReplica.Collector(1_000, 60_480, false)
+                        .lacking(PointSet.block(0, 1_000, 0, 939));
+        assertThat(hop(pair.successor(), pair.source()).pointsSent()).isZero();
+        assertThat(pair.source().rowsRead()).isLessThan(945_000 / 20);
+    }
+
+    @Test
+    void aCheckCountsMissingCellsWithoutReadingTheirRows() throws IOException {
+        var pair =
+                new RegularReplica.Collector(100, 6_400, false)
+                        .lacking(PointSet.block(0, 1_000, 100, 300));
+        var successor = new LocalSuccessor(pair.successor(), rows -> {}, () -> {});
+        var counted = source(pair.source(), successor, ALWAYS).dryRun(DifferenceListener.NONE);
+        assertThat(pair.source().rowsRead()).isZero();
+        assertThat(counted.difference().missingPoints()).isEqualTo(20_000);
+        assertThat(counted).isEqualTo(source(pair.source(), successor, ALWAYS).dryRun(value -> {}));
+    }
+
+    @Test
+    void noQuestionHasTheSuccessorSumMoreThanSomeSecondsOfValues() throws IOException {
+        // A cell has about five million values.
+        var pair =
+                new RegularReplica.Collector(3_200, 6_400_000, false)
+                        .lacking(PointSet.block(0, 12, 7, 8));
+        var successor = new LocalSuccessor(pair.successor(), rows -> {}, () -> {});
+        HopSource source = source(pair.source(), successor, SliceExchange.Thresholds.NEVER);
+        List<Integer> cells = new ArrayList<>();
+        successor.onQuestion =
+                asked -> {
+                    if (asked instanceof Question.Series series) {
+                        cells.add(series.cells().size());
+                    } else if (asked instanceof Question.SeriesSymbols symbols) {
+                        cells.add(symbols.cells().size());
+                    }
+                };
+        assertThat(source.run().pointsSent()).isEqualTo(12);
+        assertThat(cells).isNotEmpty().allMatch(count -> count <= 4);
+    }
+
+    private HopReport hop(ShardReplica from, ShardReplica to) throws IOException {
+        return source(
+                        from,
+                        new LocalSuccessor(to, rows -> {}, () -> {}),
+                        SliceExchange.Thresholds.DEFAULT)
+                .run();
+    }
+}

@@ -1,33 +1,35 @@
 package io.annealdb.storage.engine;
 
-import com.google.common.collect.Comparators;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.shard.state.Merge;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
  * Runs the merges of all shards in the background, two at a time: each may take an eighth of the
- * heap, and one delete makes them due in years of shards at once. The shard with the most files
- * goes first, so one that is written to waits for no more than a merge under way; of equals, the
- * one that has waited longest. A shard has one entry at most, and may rest while it waits. For any
- * thread.
+ * heap, and one delete makes them due in years of shards at once. Only one may be a full merge,
+ * which can take hours, so that a shard that is written to is not kept waiting. The shard with the
+ * most files goes first; of equals, the one that has waited longest. A shard has one entry at most,
+ * and may rest while it waits. For any thread.
  */
 final class MergeQueue {
     static final int AT_ONCE = 2;
 
-    private record Waiting(ShardId shard, Merge merge, int files) {}
+    private record Waiting(ShardId shard, SortedSet<Merge> merges, int files) {}
+
+    private record Turn(ShardId shard, Merge merge) {}
 
     private final Executor threads;
     private final BiConsumer<ShardId, Merge> merger;
     private final Map<ShardId, Waiting> waiting = new LinkedHashMap<>();
-    private final Set<ShardId> running = new HashSet<>();
+    private final Map<ShardId, Merge> running = new HashMap<>();
     private int workers;
 
     /**
@@ -43,8 +45,9 @@ final class MergeQueue {
      */
     synchronized void add(ShardId shard, Merge merge, int files) {
         Waiting known = waiting.get(shard);
-        Merge widest = known == null ? merge : Comparators.max(merge, known.merge());
-        waiting.put(shard, new Waiting(shard, widest, files));
+        SortedSet<Merge> merges = known == null ? new TreeSet<>() : known.merges();
+        merges.add(merge);
+        waiting.put(shard, new Waiting(shard, merges, files));
         startWorker();
     }
 
@@ -71,24 +74,37 @@ final class MergeQueue {
                         });
     }
 
-    /** Empty ends the worker: what waits is of shards that are being merged. */
-    private synchronized Optional<Waiting> take() {
+    /** Empty ends the worker: all that waits has to wait for the merge under way. */
+    private synchronized Optional<Turn> take() {
+        boolean full = !running.containsValue(Merge.FULL);
         Optional<Waiting> next =
                 waiting.values().stream()
-                        .filter(each -> !running.contains(each.shard()))
+                        .filter(each -> !running.containsKey(each.shard()))
+                        .filter(each -> full || each.merges().first() != Merge.FULL)
                         .max(Comparator.comparingInt(Waiting::files));
         if (next.isEmpty()) {
             workers--;
-        } else {
-            waiting.remove(next.get().shard());
-            running.add(next.get().shard());
         }
-        return next;
+        return next.map(each -> begin(each, full));
+    }
+
+    /** The widest merge that may run stands for all narrower ones. */
+    private Turn begin(Waiting next, boolean full) {
+        SortedSet<Merge> allowed = full ? next.merges() : next.merges().headSet(Merge.FULL);
+        Turn turn = new Turn(next.shard(), allowed.last());
+        allowed.clear();
+        if (next.merges().isEmpty()) {
+            waiting.remove(next.shard());
+        }
+        running.put(turn.shard(), turn.merge());
+        return turn;
     }
 
     private synchronized void ended(ShardId shard) {
-        running.remove(shard);
         workers--;
+        if (running.remove(shard) == Merge.FULL) {
+            startWorker(); // the other may have ended for want of work that it could take
+        }
         startWorker();
     }
 }

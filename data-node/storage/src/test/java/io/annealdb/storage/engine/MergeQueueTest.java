@@ -41,6 +41,22 @@ class MergeQueueTest {
     }
 
     @Test
+    void fullMergesLeaveAThreadToTheShardThatIsWrittenTo() {
+        queue.add(new ShardId(1), Merge.FULL, 150);
+        queue.add(new ShardId(2), Merge.FULL, 140);
+        duringMerge =
+                () -> {
+                    duringMerge = () -> {};
+                    runAll();
+                    queue.add(new ShardId(3), Merge.FULL, 8);
+                    queue.add(new ShardId(3), Merge.SOME, 8);
+                    runAll();
+                };
+        runAll();
+        assertThat(merged).containsExactly("3 SOME", "1 FULL", "2 FULL", "3 FULL");
+    }
+
+    @Test
     void aShardWaitsOnceForTheWidestMerge() {
         queue.add(new ShardId(1), Merge.FULL, 2);
         queue.add(new ShardId(1), Merge.ALIKE, 2);

@@ -115,9 +115,11 @@ public final class Upkeep {
         if (!mayPlan()) {
             return;
         }
-        boolean purge = worthPurging(idle);
-        if (purge || hasManyFiles()) {
-            plan(purge ? Merge.FULL : Merge.SOME);
+        if (worthPurging(idle)) {
+            plan(Merge.FULL);
+        }
+        if (hasManyFiles()) {
+            plan(Merge.SOME);
         }
     }
 
@@ -138,6 +140,9 @@ public final class Upkeep {
     public Rewritten run(Merge merge) {
         List<ShardFile> before = shard.files().files();
         synchronized (this) {
+            if (refused) { // planned beside the one that failed
+                return Rewritten.between(before, before);
+            }
             running = true;
         }
         try {

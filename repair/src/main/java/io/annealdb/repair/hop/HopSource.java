@@ -25,6 +25,7 @@ import io.annealdb.repair.message.Question;
 import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,6 +62,10 @@ public final class HopSource {
     private ReplicaHealth successorsHealth = ReplicaHealth.UNKNOWN; // as of a dry run
     private boolean contentDiffers; // the same
     private boolean tellsSettled; // however many bytes it takes
+    private boolean filesOffered;
+
+    /** To be tried in turn, until the successor takes one; an empty one is of all files. */
+    private final List<Optional<Predicate<DigestGrid>>> copies = new ArrayList<>();
 
     public HopSource(
             Hop hop,
@@ -99,7 +104,9 @@ public final class HopSource {
     public HopReport run() throws IOException {
         meter.enter(HopPhase.COMPARING);
         try {
-            for (int round = 0; !compareAndSend(round >= DELETE_ROUNDS_MAX); round++) {}
+            for (int round = 0; !compareAndSend(round >= DELETE_ROUNDS_MAX); round++) {
+                copyFiles();
+            }
         } catch (HopCancelledException e) {
             meter.enter(HopPhase.ABANDONED);
             return meter.report().noted("cancelled");
@@ -107,7 +114,7 @@ public final class HopSource {
         return meter.report();
     }
 
-    /** Whether the hop is over; else the replicas have come closer and are to be compared anew. */
+    /** Whether the hop is over; else the replicas are compared anew, after the planned copies. */
     private boolean compareAndSend(boolean contentOnly) throws IOException {
         try (ReplicaSnapshot snapshot = own.snapshot()) {
             Answer answer = compare(snapshot, contentOnly);
@@ -117,21 +124,15 @@ public final class HopSource {
                 meter.enter(sent ? HopPhase.VERIFIED : HopPhase.SKIPPED);
                 return true;
             } else if (answer instanceof Answer.DeletesDiffer differ) {
-                if (!copyShard(snapshot, differ.health(), differ.values())) {
+                planCopies(snapshot, differ.health(), differ.values(), false);
+                if (copies.isEmpty()) {
                     successorsSettled = differ.settled();
                     exchangeDeletes(snapshot.deletes(successorsSettled), differ.page());
                 }
                 return false;
             } else if (answer instanceof Answer.ContentDiffers differ) {
-                boolean farBehind =
-                        !contentOnly
-                                && isFarBehind(
-                                        own.health(),
-                                        differ.health(),
-                                        values(snapshot),
-                                        differ.values());
-                if (farBehind && copyMissingFiles(snapshot)
-                        || copyShard(snapshot, differ.health(), differ.values())) {
+                planCopies(snapshot, differ.health(), differ.values(), !contentOnly);
+                if (!copies.isEmpty()) {
                     return false;
                 }
                 try (RowSender sender = new RowSender(successor, throttle, meter)) {
@@ -169,34 +170,41 @@ public final class HopSource {
         return snapshot.root(successorsSettled).content().values();
     }
 
-    /** Gives the files to a successor that has lost the shard and little of it since. */
-    private boolean copyShard(ReplicaSnapshot snapshot, ReplicaHealth theirs, long theirValues)
+    /**
+     * Which files to offer, if any: those that a successor misses much of, else all if it has lost
+     * the shard and little of it since.
+     *
+     * @param sameDeletes whether both have counted their values under the same
+     */
+    private void planCopies(
+            ReplicaSnapshot snapshot, ReplicaHealth theirs, long theirValues, boolean sameDeletes)
             throws IOException {
-        return copiesFiles(own.health(), theirs, values(snapshot), theirValues)
-                && copyFiles(Optional.empty());
+        if (filesOffered) {
+            return;
+        }
+        long ownValues = values(snapshot);
+        if (sameDeletes && isFarBehind(own.health(), theirs, ownValues, theirValues)) {
+            Answer.Cells cells = talk.ask(new Question.Cells(salt, ALL, ALL), Answer.Cells.class);
+            copies.add(Optional.of(new MissingShare(snapshot.digest(), cells.cells())::wants));
+        }
+        if (copiesFiles(own.health(), theirs, ownValues, theirValues)) {
+            copies.add(Optional.empty());
+        }
     }
 
-    private boolean copyMissingFiles(ReplicaSnapshot snapshot) throws IOException {
-        if (meter.report().shardCopied()) {
-            return false;
+    /** Between two snapshots: one would keep its caches in the heap for as long as this takes. */
+    private void copyFiles() throws IOException {
+        for (Optional<Predicate<DigestGrid>> wanted : copies) {
+            filesOffered = true;
+            meter.enter(HopPhase.STREAMING);
+            successor.copyFiles(
+                    wanted, new CancellableThrottle(throttle, meter), meter::fileBytesSent);
+            if (meter.report().shardCopied()) {
+                wanted.ifPresent(some -> meter.copiedMissingFiles());
+                break;
+            }
         }
-        Answer.Cells theirs = talk.ask(new Question.Cells(salt, ALL, ALL), Answer.Cells.class);
-        boolean copied =
-                copyFiles(Optional.of(new MissingShare(snapshot.digest(), theirs.cells())::wants));
-        if (copied) {
-            meter.copiedMissingFiles();
-        }
-        return copied;
-    }
-
-    /** Once in a hop; false if the successor does not take them. */
-    private boolean copyFiles(Optional<Predicate<DigestGrid>> wanted) throws IOException {
-        if (meter.report().shardCopied()) {
-            return false;
-        }
-        meter.enter(HopPhase.STREAMING);
-        successor.copyFiles(wanted, new CancellableThrottle(throttle, meter), meter::fileBytesSent);
-        return meter.report().shardCopied();
+        copies.clear();
     }
 
     /** Whether a hop gives files instead of rows: to one that has lost the most of it. */

@@ -16,8 +16,9 @@ public interface Forgetting extends Closeable {
      * that it has overwritten; values beside it, and what comes later, stay.
      *
      * @param values as {@link ShardView#versions} gives them; what the values are does not matter
+     * @param pace of a merge of what was named, which is due now and then
      */
-    void add(int witness, Rows values) throws IOException;
+    void add(int witness, Rows values, RewritePace pace) throws IOException;
 
     /**
      * Rewrites the shard without them, in one switch of the manifest; not at all if a witness has

@@ -375,7 +375,7 @@ class PurgeTest {
                 Rows values = fixture.model.visibleRows(its::contains);
                 for (int row = 0; row < values.size(); row++) { // more than files may be open
                     int at = row;
-                    forgetting.add(witness, values.where(each -> each == at));
+                    forgetting.add(witness, values.where(each -> each == at), RewritePace.FREE);
                 }
             }
             fixture.assertHolds();
@@ -401,7 +401,7 @@ class PurgeTest {
         fixture.shard.flush();
         List<String> before = fixture.blockFiles();
         try (Forgetting forgetting = fixture.shard.forgetting(2)) {
-            forgetting.add(0, row(5, 10));
+            forgetting.add(0, row(5, 10), RewritePace.FREE);
             assertThat(forgetting.commit(RewritePace.FREE)).isZero();
         }
         assertThat(fixture.blockFiles()).isEqualTo(before);
@@ -412,7 +412,7 @@ class PurgeTest {
         Fixture fixture = new Fixture(13);
         fixture.store(row(5, 10));
         try (Forgetting forgetting = fixture.shard.forgetting(1)) {
-            forgetting.add(0, row(5, 10));
+            forgetting.add(0, row(5, 10), RewritePace.FREE);
             assertThatThrownBy(
                             () ->
                                     forgetting.commit(
@@ -422,7 +422,7 @@ class PurgeTest {
                     .hasMessage("cancelled");
         }
         fixture.assertHolds();
-        fixture.shard.forgetting(1).add(0, row(5, 10));
+        fixture.shard.forgetting(1).add(0, row(5, 10), RewritePace.FREE);
         fixture.crash();
         fixture.assertHolds();
         assertThat(fixture.disk.files()).noneMatch(path -> path.contains(".tmp"));

@@ -145,11 +145,11 @@ final class OwnerReset {
                         batch.add(Place.of(value));
                     }
                     if (batch.size() == batchValuesMax) {
-                        forgetting.add(witness, rows(batch));
+                        forgetting.add(witness, rows(batch), this::rewritten);
                         batch.clear();
                     }
                 });
-        forgetting.add(witness, rows(batch));
+        forgetting.add(witness, rows(batch), this::rewritten);
     }
 
     /**

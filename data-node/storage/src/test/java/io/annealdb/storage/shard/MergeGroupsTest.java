@@ -235,7 +235,7 @@ class MergeGroupsTest {
         fixture.shard.flush();
         fixture.scheduler.forget();
         try (Forgetting forgetting = fixture.shard.forgetting(1)) {
-            forgetting.add(0, later);
+            forgetting.add(0, later, RewritePace.FREE);
             assertThat(forgetting.commit(RewritePace.FREE)).isEqualTo(1);
         }
         assertThat(fixture.blockFiles()).hasSize(8).containsAll(ofOtherTimes);

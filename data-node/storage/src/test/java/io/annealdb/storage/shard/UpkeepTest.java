@@ -11,6 +11,7 @@ import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.Forgetting;
+import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
@@ -114,7 +115,7 @@ class UpkeepTest {
         fixture.shard.store(new Delete(new Stamp(2, 1, 1), gone, 0, 0));
         List<Long> written = new ArrayList<>();
         try (Forgetting forgetting = fixture.shard.forgetting(1)) {
-            forgetting.add(0, fixture.rows.mixed(1));
+            forgetting.add(0, fixture.rows.mixed(1), RewritePace.FREE);
             forgetting.commit((values, bytes) -> written.add(bytes));
         }
         assertThat(written).hasSize(200).filteredOn(bytes -> bytes > 0).hasSize(100);

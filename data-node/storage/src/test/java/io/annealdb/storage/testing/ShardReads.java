@@ -77,7 +77,7 @@ public final class ShardReads {
     /** Drops values that one witness names. */
     public static void forget(Shard shard, Rows values) throws IOException {
         try (Forgetting forgetting = shard.forgetting(1)) {
-            forgetting.add(0, values);
+            forgetting.add(0, values, RewritePace.FREE);
             forgetting.commit(RewritePace.FREE);
         }
     }

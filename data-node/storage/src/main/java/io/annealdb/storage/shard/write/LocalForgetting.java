@@ -16,6 +16,7 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,7 +29,9 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class LocalForgetting implements Forgetting {
-    /** Of a witness; what is more is merged into one, since each that is open takes memory. */
+    /**
+     * Of a witness; with more, the smaller half is merged, since each that is open takes memory.
+     */
     private static final int FILES_MAX = 64;
 
     private final ShardState shard;
@@ -57,7 +60,7 @@ public final class LocalForgetting implements Forgetting {
     }
 
     @Override
-    public void add(int witness, Rows values) throws IOException {
+    public void add(int witness, Rows values, RewritePace pace) throws IOException {
         if (values.isEmpty()) {
             return;
         }
@@ -76,11 +79,12 @@ public final class LocalForgetting implements Forgetting {
                                         Long.MAX_VALUE,
                                         writer)));
         if (files.size() > FILES_MAX) {
-            mergeInto(files);
+            files.sort(Comparator.comparingLong(file -> file.entry().bytes()));
+            mergeInto(files.subList(0, FILES_MAX / 2), pace);
         }
     }
 
-    private void mergeInto(List<ShardFile> files) throws IOException {
+    private void mergeInto(List<ShardFile> files, RewritePace pace) throws IOException {
         Snapshot inputs = Snapshot.ofFiles(files, KeptDeletes.NONE);
         ShardFile merged =
                 file(
@@ -89,7 +93,10 @@ public final class LocalForgetting implements Forgetting {
                                                 shard.services(),
                                                 inputs,
                                                 ForgottenValues.NONE,
-                                                shard::checkNotClosing,
+                                                (read, written) -> {
+                                                    shard.checkNotClosing(read, written);
+                                                    pace.after(read, written);
+                                                },
                                                 writer)
                                         .write());
         files.forEach(this::remove);

@@ -27,6 +27,9 @@ public final class HistoryImport {
     /** Noting may take one part in so many of the time: it tells all days of all measurements. */
     private static final int NOTE_PARTS = 50;
 
+    /** A shard of this size is noted as soon as it is stored, not after the next one. */
+    private static final long LARGE_SHARD_BYTES = 64 << 20;
+
     /**
      * Shards that were read and sent, and are noted once they are stored.
      *
@@ -131,6 +134,11 @@ public final class HistoryImport {
                 }
                 read(shard, sender, progress);
                 read.put(shard.number(), shard.bytes());
+                if (shard.bytes() >= LARGE_SHARD_BYTES) {
+                    noteAll(sender, sent, state);
+                    sent = Optional.empty();
+                    continue;
+                }
                 if (sent.isPresent() && sender.isStored(sent.get().mark)) {
                     long begun = System.nanoTime();
                     state.noteRefused(sender.refusals());
@@ -143,12 +151,7 @@ public final class HistoryImport {
                     sent = Optional.of(sent(sender));
                 }
             }
-            sender.finish();
-            state.noteRefused(sender.refusals());
-            if (sent.isPresent()) {
-                state.finished(sent.get().shards, sent.get().tally);
-            }
-            state.finished(read, tally);
+            noteAll(sender, sent, state);
             tally = state.tally(); // what follows is compared, and never noted as done
             for (History.StoredShard shard : written.get(true)) {
                 read(shard, sender, progress);
@@ -159,6 +162,18 @@ public final class HistoryImport {
         } finally {
             progress.end();
         }
+    }
+
+    /** Waits until all that was read is stored. */
+    private void noteAll(LineSender sender, Optional<Sent> earlier, ImportState state)
+            throws IOException {
+        Sent rest = sent(sender);
+        sender.finish();
+        state.noteRefused(sender.refusals());
+        if (earlier.isPresent()) {
+            state.finished(earlier.get().shards, earlier.get().tally);
+        }
+        state.finished(rest.shards, rest.tally);
     }
 
     /** All that was read and is not noted. */

@@ -69,14 +69,14 @@ public final class DataNodes {
     /** The hop timeout: a source that says nothing for so long is given up. */
     private static final Duration HOP_SILENCE_MAX = Duration.ofSeconds(60);
 
-    /** Counting what differs in a large shard takes a while. */
-    private static final Duration COMPARISON_MAX = Duration.ofMinutes(10);
+    /** A source may have to sum a large copy before it reports anything of a comparison. */
+    private static final Duration COMPARISON_SILENCE_MAX = Duration.ofMinutes(10);
 
     /** A node that reads says every few seconds that it goes on; one whose disk hangs does not. */
     private static final Duration READING_SILENCE_MAX = Duration.ofSeconds(60);
 
-    /** Reading all of a large shard takes longer. */
-    private static final Duration VERIFY_MAX = Duration.ofHours(2);
+    /** Beside slow writes a copy is read at some MB/s; a node that hangs fails its probes. */
+    private static final Duration VERIFY_MAX = Duration.ofHours(24);
 
     private static final Duration PROBE_EVERY = Duration.ofSeconds(3);
     private static final Duration PROBE_MAX = Duration.ofSeconds(6);
@@ -148,22 +148,14 @@ public final class DataNodes {
             NodeId successor,
             long listPointsMax,
             Consumer<HopProgress> messages) {
-        Iterator<HopProgress> progress =
-                DataNodeGrpc.newBlockingStub(channel(source))
-                        .withDeadlineAfter(COMPARISON_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                        .runHop(
-                                HopOrder.newBuilder()
-                                        .setShardId(shard.value())
-                                        .setTo(successor.value())
-                                        .setDryRun(true)
-                                        .setListPointsMax(listPointsMax)
-                                        .build());
-        HopProgress last = HopProgress.getDefaultInstance();
-        while (progress.hasNext()) {
-            last = progress.next();
-            messages.accept(last);
-        }
-        return last;
+        HopOrder order =
+                HopOrder.newBuilder()
+                        .setShardId(shard.value())
+                        .setTo(successor.value())
+                        .setDryRun(true)
+                        .setListPointsMax(listPointsMax)
+                        .build();
+        return new RunningHop(channel(source), order, COMPARISON_SILENCE_MAX).untilEnded(messages);
     }
 
     /**
@@ -178,7 +170,8 @@ public final class DataNodes {
                         request ->
                                 DataNodeGrpc.newBlockingStub(channel(node))
                                         .withDeadlineAfter(
-                                                COMPARISON_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                                                COMPARISON_SILENCE_MAX.toMillis(),
+                                                TimeUnit.MILLISECONDS)
                                         .versions(request));
     }
 

@@ -20,6 +20,11 @@ public interface DifferenceListener {
 
     void differs(DifferingValue value) throws IOException;
 
+    /** Once this is false, the other values are only counted. */
+    default boolean wantsValues() {
+        return this != NONE;
+    }
+
     /**
      * A point that the source shows, and a delete hides that the successor knows and the source not
      * yet: no hop sends it.

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 final class DepartureCheck {
     private static final Logger log = LoggerFactory.getLogger(DepartureCheck.class);
 
-    /** A disk, and writes that go first, may be as slow as that. */
-    private static final long BYTES_PER_SECOND_MIN = 5_000_000;
+    /** Writes that go first may leave 4 MB/s, and the reading itself comes on top. */
+    private static final long BYTES_PER_SECOND_MIN = 2_000_000;
 
     private final RingTools tools;
     private final ShardId shard;

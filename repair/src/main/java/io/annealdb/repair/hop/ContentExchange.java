@@ -125,7 +125,10 @@ final class ContentExchange {
 
     private void addMissing(Cell cell) throws IOException {
         List<SeriesCount> all = snapshot.seriesCounts(cell.window(), cell.bucket());
-        makeRoom(all.size(), 0, SliceSet.ALL);
+        makeRoom(
+                all.size(),
+                findings.takesCounts() ? 0 : Each.sum(all, SeriesCount::values),
+                SliceSet.ALL);
         if (findings.takesCounts()) {
             all.forEach(findings::missing);
         } else {
@@ -134,7 +137,7 @@ final class ContentExchange {
     }
 
     /**
-     * Ends the batch unless it can take a cell of so many series and compared values, in these
+     * Ends the batch unless it can take a cell of so many series and values to be read, in these
      * slices.
      */
     private void makeRoom(int series, long values, SliceSet next) throws IOException {

@@ -44,7 +44,7 @@ final class DifferenceCount implements Findings {
 
     @Override
     public boolean takesCounts() {
-        return listener == DifferenceListener.NONE;
+        return !listener.wantsValues();
     }
 
     @Override
@@ -75,7 +75,7 @@ final class DifferenceCount implements Findings {
                 int ordinal = leaf.ordinal(point, field);
                 missing |= decision.missing().get(ordinal);
                 stale |= decision.stale().get(ordinal);
-                if (listener != DifferenceListener.NONE && decision.sends(ordinal)) {
+                if (listener.wantsValues() && decision.sends(ordinal)) {
                     listener.differs(differing(leaf, point, ordinal, decision));
                 }
             }

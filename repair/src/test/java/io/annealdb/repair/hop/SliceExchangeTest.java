@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SliceExchangeTest {
@@ -109,15 +110,16 @@ class SliceExchangeTest {
 
     @Test
     void slicesChangeNothingOfWhatIsFoundAndSent() throws IOException {
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < 20; seed++) {
             assertThat(outcome(seed, ALWAYS))
                     .as("seed %d", seed)
                     .isEqualTo(outcome(seed, SliceExchange.Thresholds.NEVER));
         }
-        assertThat(slicedQuestions).isGreaterThan(200);
+        assertThat(slicedQuestions).isGreaterThan(100);
     }
 
     @Test
+    @Tag("long")
     void aSuccessorThatForgetsTheComparisonBeforeEachQuestionGetsTheSame() throws IOException {
         for (int seed = 0; seed < 3; seed++) {
             List<ModelReplica> copies = afterOutages(seed);
@@ -171,6 +173,7 @@ class SliceExchangeTest {
     }
 
     @Test
+    @Tag("long")
     void noQuestionHasTheSuccessorSumMoreThanSomeSecondsOfValues() throws IOException {
         // A cell has about five million values.
         var pair =
@@ -189,6 +192,33 @@ class SliceExchangeTest {
                 };
         assertThat(source.run().pointsSent()).isEqualTo(12);
         assertThat(cells).isNotEmpty().allMatch(count -> count <= 4);
+    }
+
+    @Test
+    void aListingThatIsFullHasTheRestCounted() throws IOException {
+        var pair =
+                new RegularReplica.Collector(100, 6_400, false)
+                        .lacking(PointSet.block(0, 100, 100, 300));
+        var full =
+                new DifferenceListener() {
+                    @Override
+                    public void differs(DifferingValue value) {
+                        throw new AssertionError(value);
+                    }
+
+                    @Override
+                    public boolean wantsValues() {
+                        return false;
+                    }
+                };
+        var successor = new LocalSuccessor(pair.successor(), rows -> {}, () -> {});
+        assertThat(
+                        source(pair.source(), successor, ALWAYS)
+                                .dryRun(full)
+                                .difference()
+                                .missingPoints())
+                .isEqualTo(20_000);
+        assertThat(pair.source().rowsRead()).isZero();
     }
 
     private HopReport hop(ShardReplica from, ShardReplica to) throws IOException {

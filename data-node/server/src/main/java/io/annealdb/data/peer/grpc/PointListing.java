@@ -45,6 +45,11 @@ final class PointListing implements DifferenceListener {
     }
 
     @Override
+    public boolean wantsValues() {
+        return !cutShort;
+    }
+
+    @Override
     public void isHidden(SeriesKey key, long time) throws IOException {
         add(key, time);
     }

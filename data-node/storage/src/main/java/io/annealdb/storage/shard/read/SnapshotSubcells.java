@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.read;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
@@ -42,6 +43,9 @@ final class SnapshotSubcells {
     /** So few are corrected whatever their share. */
     private static final int CORRECTED_ANYWAY = 1_000;
 
+    /** Deleted series are read for each comparison, within the deadline of one call. */
+    private static final long DELETED_VALUES_MAX = 10_000_000;
+
     private static final SeriesReader.Wanted ALL =
             SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE);
 
@@ -78,7 +82,11 @@ final class SnapshotSubcells {
             SubcellSums sums,
             long series) {
         SnapshotSubcells subcells = new SnapshotSubcells(snapshot, geometry, index, ofFiles, sums);
-        RoaringBitmap overlapping = subcells.overlapping();
+        RoaringBitmap overlapping = DeletedSeries.of(snapshot, 0, index);
+        if (subcells.valuesOf(overlapping) > DELETED_VALUES_MAX) {
+            return Optional.empty();
+        }
+        overlapping.or(OverlappingSeries.of(snapshot));
         long overlappingMax = Math.max(CORRECTED_ANYWAY, series / CORRECTED_SHARE);
         if (overlapping.getLongCardinality() > overlappingMax) {
             return Optional.empty();
@@ -92,11 +100,14 @@ final class SnapshotSubcells {
         return sums;
     }
 
-    /** Series of which files may hold values that others of their values hide. */
-    private RoaringBitmap overlapping() {
-        RoaringBitmap found = OverlappingSeries.of(snapshot);
-        found.or(DeletedSeries.of(snapshot, 0, index));
-        return found;
+    /** About how many the files have of some series. */
+    private long valuesOf(RoaringBitmap series) {
+        return Each.sum(
+                Each.map(snapshot.files(), ShardFile::file),
+                file ->
+                        file.summary().values()
+                                / Math.max(1, file.seriesCount())
+                                * RoaringBitmap.andCardinality(series, file.ids()));
     }
 
     private RoaringBitmap cached() {

@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Compares the replicas of shards, changing nothing. While a shard is written to, its owners differ
@@ -50,6 +52,7 @@ public final class ClusterCheck {
     private final Map<Hop, String> outOfReach = new ConcurrentHashMap<>();
 
     private final ReplicaCheck replicas = new ReplicaCheck(this::compare);
+    private boolean summing;
 
     private ClusterCheck(
             ClusterConnection connection,
@@ -129,11 +132,18 @@ public final class ClusterCheck {
         }
     }
 
+    /** Whether the last check has left out copies that their nodes are still summing. */
+    public boolean awaitsSums() {
+        return summing;
+    }
+
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
         OwnerRoots roots = roots(places);
+        summing = roots.summing();
         List<ShardCheck> checks =
-                new ArrayList<>(SmallShards.map(places, roots, place -> check(place, roots)));
+                new ArrayList<>(
+                        SmallShards.map(places, roots, place -> check(place, roots, pair -> true)));
         List<ShardPlace> moving = new ArrayList<>();
         List<ShardPlace> different = different(places, checks);
         if (!different.isEmpty()) {
@@ -143,9 +153,10 @@ public final class ClusterCheck {
                     .forEach(moving::add);
         }
         if (!moving.isEmpty()) {
-            List<StandingDifference> before = look(moving);
+            List<StandingDifference> before = look(moving, place -> pair -> true);
             pause();
-            List<StandingDifference> now = look(moving);
+            List<StandingDifference> now =
+                    look(moving, place -> before.get(moving.indexOf(place)).check()::differs);
             for (int at = 0; at < moving.size(); at++) {
                 checks.set(places.indexOf(moving.get(at)), now.get(at).since(before.get(at)));
             }
@@ -158,8 +169,9 @@ public final class ClusterCheck {
         return Map.copyOf(Maps.transformValues(roots.of(id(place)), OwnerRoot::root));
     }
 
-    /** What differs at this moment, with the points: those under way are told by their names. */
-    private List<StandingDifference> look(List<ShardPlace> places) {
+    /** What differs at this moment in some pairs, with the names of the points. */
+    private List<StandingDifference> look(
+            List<ShardPlace> places, Function<ShardPlace, Predicate<Hop>> pairs) {
         ClusterCheck look = listingAnew();
         OwnerRoots roots = roots(places);
         return SmallShards.map(
@@ -167,7 +179,8 @@ public final class ClusterCheck {
                 roots,
                 place ->
                         new StandingDifference(
-                                look.check(place, roots), look.listing(id(place)).byPair()));
+                                look.check(place, roots, pairs.apply(place)),
+                                look.listing(id(place)).byPair()));
     }
 
     private static List<ShardPlace> different(List<ShardPlace> places, List<ShardCheck> checks) {
@@ -180,16 +193,18 @@ public final class ClusterCheck {
         return different;
     }
 
-    private ShardCheck check(ShardPlace place, OwnerRoots roots) {
+    private ShardCheck check(ShardPlace place, OwnerRoots roots, Predicate<Hop> pairs) {
         List<NodeId> asked = owners.of(place);
         Map<NodeId, OwnerRoot> answers = roots.of(id(place));
         try {
-            ShardCheck check = replicas.check(id(place), asked, answers);
+            ShardCheck check = replicas.check(id(place), asked, answers, pairs);
             boolean failedSince = check.unreachable().stream().anyMatch(answers::containsKey);
-            return failedSince && owners.haveChanged(place, asked) ? check(place, roots) : check;
+            return failedSince && owners.haveChanged(place, asked)
+                    ? check(place, roots, pair -> true)
+                    : check;
         } catch (StatusRuntimeException e) {
             if (owners.haveChanged(place, asked)) {
-                return check(place, roots);
+                return check(place, roots, pair -> true);
             }
             throw e;
         }

@@ -19,8 +19,9 @@ import java.util.function.Function;
  * What the owners of some shards say of their copies, gathered at one moment.
  *
  * @param byShard for each shard those that answered, by node id
+ * @param summing whether a node has answered, but not yet for all its copies
  */
-public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard) {
+public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard, boolean summing) {
     /** Asks each owner once for all its shards. */
     public static OwnerRoots gather(
             ClusterConnection connection, ClusterImage image, List<ShardPlace> places) {
@@ -46,7 +47,13 @@ public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard) {
                 (owner, reply) ->
                         RootsCodec.decode(owner, reply)
                                 .forEach((shard, root) -> byShard.get(shard).put(owner, root)));
-        return new OwnerRoots(byShard);
+        boolean summing =
+                replies.entrySet().stream()
+                        .anyMatch(
+                                reply ->
+                                        reply.getValue().getRootsCount()
+                                                < wanted.get(reply.getKey()).size());
+        return new OwnerRoots(byShard, summing);
     }
 
     public Map<NodeId, OwnerRoot> of(ShardId shard) {

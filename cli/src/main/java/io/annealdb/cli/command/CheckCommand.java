@@ -64,6 +64,11 @@ final class CheckCommand implements Callable<Integer> {
                                             new CheckedShard(connection, image, check)
                                                     .beside(each, page, verify));
             output.print(report, () -> CheckTable.print(report, context.terminal()));
+            if (check.awaitsSums()) {
+                context.terminal()
+                        .note(
+                                "Nodes are still summing large shards, as after a start or a wide delete: check again later.");
+            }
             return ExitCode.of(report.verdict());
         }
     }

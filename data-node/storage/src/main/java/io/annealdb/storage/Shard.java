@@ -141,6 +141,12 @@ public interface Shard {
     /** {@link #view()} and {@link #digest()} of one moment, also while the shard is written to. */
     SummedView summedView() throws IOException;
 
+    /**
+     * Whether only rows have come since the last digest, so that the next one is quick. Does not
+     * wait.
+     */
+    boolean isSummed();
+
     /** {@link #digest()} with {@link #deletes()}, as one value. */
     ShardRoot root() throws IOException;
 

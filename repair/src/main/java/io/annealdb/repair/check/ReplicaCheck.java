@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares the replicas of a shard, changing nothing. Of a pair with equal roots nothing is read;
@@ -32,6 +33,15 @@ public final class ReplicaCheck {
      * @param roots of those that answered
      */
     public ShardCheck check(ShardId shard, List<NodeId> owners, Map<NodeId, OwnerRoot> roots) {
+        return check(shard, owners, roots, pair -> true);
+    }
+
+    /** The same of some pairs, and of those whose successor has lost its copy. */
+    public ShardCheck check(
+            ShardId shard,
+            List<NodeId> owners,
+            Map<NodeId, OwnerRoot> roots,
+            Predicate<Hop> pairs) {
         Set<NodeId> unreachable = new TreeSet<>(owners);
         unreachable.removeAll(roots.keySet());
         List<PairDifference> differences = new ArrayList<>();
@@ -39,7 +49,7 @@ public final class ReplicaCheck {
         if (!live.isEmpty()) {
             for (Hop pair : RingOrder.of(live).lap()) {
                 try {
-                    HopDifference difference = compare(shard, pair, roots);
+                    HopDifference difference = compare(shard, pair, roots, pairs);
                     if (!difference.isEmpty()) {
                         differences.add(new PairDifference(pair, difference));
                     }
@@ -52,11 +62,12 @@ public final class ReplicaCheck {
         return new ShardCheck(shard, differences, missing, List.copyOf(unreachable));
     }
 
-    private HopDifference compare(ShardId shard, Hop pair, Map<NodeId, OwnerRoot> roots)
+    private HopDifference compare(
+            ShardId shard, Hop pair, Map<NodeId, OwnerRoot> roots, Predicate<Hop> pairs)
             throws OwnerUnavailableException {
         OwnerRoot from = roots.get(pair.from());
         OwnerRoot to = roots.get(pair.to());
-        return from.root().equals(to.root()) && !lost(to)
+        return (from.root().equals(to.root()) || !pairs.test(pair)) && !lost(to)
                 ? HopDifference.NONE
                 : dryRun.compare(shard, pair);
     }

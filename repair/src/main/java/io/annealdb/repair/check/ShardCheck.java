@@ -2,6 +2,7 @@ package io.annealdb.repair.check;
 
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.repair.ring.Hop;
 import java.util.List;
 
 /**
@@ -29,6 +30,10 @@ public record ShardCheck(
         differences = List.copyOf(differences);
         missing = missing.stream().sorted().toList();
         unreachable = unreachable.stream().sorted().toList();
+    }
+
+    public boolean differs(Hop pair) {
+        return differences.stream().anyMatch(each -> each.pair().equals(pair));
     }
 
     /** Whether all owners answered and none lacks anything. */

@@ -6,6 +6,7 @@ import java.util.Map;
 /**
  * One owner's answer about several shards.
  *
+ * @param byShard without large copies that it is still summing
  * @param messageBytes of question and answer, without framing and without what sets the fence
  */
 public record OwnerRoots(Map<ShardId, OwnerRoot> byShard, long messageBytes) {

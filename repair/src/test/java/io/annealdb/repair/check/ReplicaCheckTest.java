@@ -68,6 +68,19 @@ class ReplicaCheckTest {
     }
 
     @Test
+    void aSecondLookComparesThePairsThatDifferedAndLostCopies() {
+        differences.put(new Hop(new NodeId(3), new NodeId(1)), SOME);
+        ShardCheck first = check.check(SHARD, OWNERS, roots(whole(1, 4), whole(2, 5), whole(3, 6)));
+        asked.clear();
+        check.check(
+                SHARD,
+                OWNERS,
+                roots(whole(1, 7), root(2, 0, ReplicaHealth.MISSING), whole(3, 9)),
+                first::differs);
+        assertThat(asked).containsExactly("1→2", "3→1");
+    }
+
+    @Test
     void anOwnerThatIsAwayLeavesTheCheckIncomplete() {
         ShardCheck incomplete = check.check(SHARD, OWNERS, roots(whole(1, 5), whole(3, 5)));
         assertThat(incomplete.unreachable()).containsExactly(new NodeId(2));

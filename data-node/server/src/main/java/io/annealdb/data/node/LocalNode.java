@@ -167,6 +167,11 @@ final class LocalNode implements NodeCalls {
     }
 
     @Override
+    public RootsQuestion answerable(RootsQuestion question) {
+        return disk.isUnresponsive() ? question : repair.answerable(question);
+    }
+
+    @Override
     public HopReport runHop(HopTask order, HopMonitor progress) throws IOException {
         return repair.runHop(order, progress);
     }

@@ -44,6 +44,9 @@ public interface NodeCalls extends ShardReads {
      */
     List<OwnerRoot> roots(RootsQuestion question);
 
+    /** The part of a question that {@link #roots} answers within the deadline of a call. */
+    RootsQuestion answerable(RootsQuestion question);
+
     /** Runs a hop of which this node is the source. */
     HopReport runHop(HopTask order, HopMonitor progress) throws IOException;
 

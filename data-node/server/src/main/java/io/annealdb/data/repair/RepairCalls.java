@@ -48,6 +48,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -90,6 +91,7 @@ public final class RepairCalls implements Closeable {
     private final Meter payloadBytes;
     private final Meter metadataBytes;
     private final Meter failures;
+    private final SummingQueue summing;
 
     /**
      * @param filled is notified of each copy that was missing and is about to be whole
@@ -121,6 +123,8 @@ public final class RepairCalls implements Closeable {
         this.helpers = helpers;
         this.guard = guard;
         this.filled = filled;
+        this.summing =
+                new SummingQueue(helpers, clock, SummingQueue.LARGE_BYTES, SummingQueue.WAIT_MAX);
         this.successors = new HopSuccessors(clock, SUCCESSOR_IDLE_MAX);
         this.hops = metrics.meter("repair.hops");
         this.pointsSent = metrics.meter("repair.points");
@@ -134,6 +138,23 @@ public final class RepairCalls implements Closeable {
         return question.fenced()
                 ? fsyncing(question.shards(), asked -> roots.answer(question, asked))
                 : Each.map(question.shards(), asked -> roots.answer(question, asked));
+    }
+
+    /** A question about several shards without those that are still being summed. */
+    public RootsQuestion answerable(RootsQuestion question) {
+        if (question.shards().size() < 2) {
+            return question;
+        }
+        Set<ShardId> late =
+                summing.unfinished(
+                        question.shards().stream()
+                                .flatMap(asked -> engine.shard(asked.shard()).stream())
+                                .toList());
+        return new RootsQuestion(
+                Each.filter(question.shards(), asked -> !late.contains(asked.shard())),
+                question.at(),
+                question.repairId(),
+                question.withSettledCells());
     }
 
     /** Work for each of several shards that mostly waits for the disk: a few at a time. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hops between real nodes over a shard that is deep enough for slices and for copies of files. */
+@Tag("long")
 class OutageRepairTest {
     private static final int HOSTS = 40;
     private static final int FIELDS = 100;
@@ -61,7 +62,6 @@ class OutageRepairTest {
     }
 
     @Test
-    @Tag("long")
     void aLongOutageIsRepairedByFiles() throws Exception {
         try (TwoOwners owners = TwoOwners.start(root)) {
             store(owners, 0, 200, 1, 2);

@@ -8,14 +8,18 @@ import io.annealdb.storage.log.RecordFile;
 import java.io.IOException;
 import java.util.List;
 
-/** The files beside a block file, which say nothing that it does not: they go when it goes. */
+/** The files beside a block file, which can all be made again: they go when it goes. */
 public final class SideFiles {
+    /** Of the sums of a whole shard, beside its first file. */
+    public static final String DIGEST = ".digest";
+
     private static final List<String> SUFFIXES =
             List.of(
                     SeriesTable.FILE.suffix(),
                     BlockTable.FILE.suffix(),
                     FileStamps.FILE.suffix(),
-                    SubcellFile.SUFFIX);
+                    SubcellFile.SUFFIX,
+                    DIGEST);
 
     private SideFiles() {}
 
@@ -74,7 +78,7 @@ public final class SideFiles {
         directory.rename(beside, path);
     }
 
-    static String path(String blockFile, String suffix) {
+    public static String path(String blockFile, String suffix) {
         return blockFile.substring(0, blockFile.lastIndexOf('.')) + suffix;
     }
 }

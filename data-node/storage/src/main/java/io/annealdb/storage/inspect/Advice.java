@@ -16,6 +16,7 @@ final class Advice {
                     BLOCK_OFFSETS,
                     BLOCK_STAMPS,
                     SUBCELLS,
+                    DIGEST,
                     SERIES_LOG,
                     SERIES_FILE,
                     SERIES_FILES,

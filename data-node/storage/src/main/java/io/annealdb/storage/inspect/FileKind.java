@@ -22,6 +22,7 @@ enum FileKind {
     BLOCK_OFFSETS("ANBO", "offsets of a block file", Frame.RECORDS),
     BLOCK_STAMPS("ANBS", "stamps of a block file", Frame.RECORDS),
     SUBCELLS("ANBC", "sums beside a block file", Frame.RECORDS),
+    DIGEST("ANBD", "sums of a shard", Frame.WHOLE),
     SERIES_FILES("ANSN", "list of series files", Frame.WHOLE),
     SERIES_MAP("", "series map", Frame.FOREIGN),
     SERIES_MAP_MARK("ANSM", "mark of a series map", Frame.WHOLE),
@@ -84,6 +85,9 @@ enum FileKind {
         }
         if (name.endsWith(".subcells")) {
             return Optional.of(SUBCELLS);
+        }
+        if (name.endsWith(".digest")) {
+            return Optional.of(DIGEST);
         }
         if (name.endsWith(".journal")) {
             return Optional.of(JOURNAL);

@@ -485,6 +485,12 @@ public final class HeldShard implements Shard {
     }
 
     @Override
+    public boolean isSummed() {
+        LocalShard shard = open;
+        return shard == null ? rest.root().isPresent() : shard.isSummed();
+    }
+
+    @Override
     public SummedView summedView() throws IOException {
         SummedView view = use(LocalShard::summedView);
         read = true;

@@ -212,6 +212,11 @@ public final class LocalShard implements Shard {
     }
 
     @Override
+    public boolean isSummed() {
+        return digest.isCurrent();
+    }
+
+    @Override
     public SummedView summedView() throws IOException {
         state.checkOpen();
         return roots.summed(this::viewOf);

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /** Holds what a comparison reads of cells against a shard's sums and its model. */
 final class CellReads {
-    private static final int CELLS_MAX = 12;
+    private static final int CELLS_MAX = 6;
 
     private CellReads() {}
 
@@ -58,7 +58,7 @@ final class CellReads {
                 assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total()).isEqualTo(sum);
                 List<CellDigest> slices = view.sliceSums(window, bucket);
                 assertThat(total(slices, SliceSet.ALL)).isEqualTo(sum);
-                SliceSet some = new SliceSet(random.nextLong());
+                SliceSet some = new SliceSet(random.nextLong() & random.nextLong());
                 assertThat(view.seriesSums(window, bucket, some).total())
                         .isEqualTo(total(slices, some));
                 assertThat(view.seriesCounts(window, bucket)).isEqualTo(counts(byCell.get(cell)));

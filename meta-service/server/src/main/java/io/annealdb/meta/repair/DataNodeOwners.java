@@ -84,7 +84,7 @@ final class DataNodeOwners implements Owners {
         RootsRequest request = RootsCodec.encode(question);
         PendingAnswer<RootsReply> reply =
                 send(owner, ROOTS_MILLIS_MAX, stub -> stub.roots(request));
-        return () -> decode(owner, question, request, reply.receive());
+        return () -> decode(owner, request, reply.receive());
     }
 
     private <A> PendingAnswer<A> send(
@@ -117,18 +117,10 @@ final class DataNodeOwners implements Owners {
         }
     }
 
-    private OwnerRoots decode(
-            NodeId owner, RootsQuestion question, RootsRequest request, RootsReply reply)
+    private OwnerRoots decode(NodeId owner, RootsRequest request, RootsReply reply)
             throws OwnerUnavailableException {
         try {
-            OwnerRoots roots = RootsCodec.decode(owner, request, reply);
-            for (RootsQuestion.Asked asked : question.shards()) {
-                if (!roots.byShard().containsKey(asked.shard())) {
-                    throw new OwnerUnavailableException(
-                            owner, nameOf(owner) + " does not answer for shard " + asked.shard());
-                }
-            }
-            return roots;
+            return RootsCodec.decode(owner, request, reply);
         } catch (MalformedException e) {
             throw new OwnerUnavailableException(
                     owner, nameOf(owner) + " sent a root that cannot be read", e);

@@ -317,7 +317,7 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
         answer(
                 out,
                 () -> {
-                    RootsQuestion question = RootsCodec.decode(request);
+                    RootsQuestion question = node.answerable(RootsCodec.decode(request));
                     List<OwnerRoot> roots = node.roots(question);
                     RootsReply.Builder reply = RootsReply.newBuilder();
                     for (int i = 0; i < roots.size(); i++) {

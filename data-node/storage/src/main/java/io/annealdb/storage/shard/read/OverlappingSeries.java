@@ -1,10 +1,12 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.Each;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
+import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Finds the series of which two files have rows of one time. Reads no key. */
@@ -19,8 +21,10 @@ final class OverlappingSeries {
     private final long[] last;
 
     private OverlappingSeries(Snapshot snapshot) {
-        files = snapshot.files().stream().map(ShardFile::file).toArray(BlockFile[]::new);
-        places = new SeriesPlaces(snapshot);
+        List<ShardFile> byTime =
+                Each.sorted(snapshot.files(), each -> each.file().summary().minTime());
+        files = byTime.stream().map(ShardFile::file).toArray(BlockFile[]::new);
+        places = new SeriesPlaces(Snapshot.ofFiles(byTime, snapshot.kept()));
         collisions = new TimeCollisions(snapshot);
         first = new long[files.length];
         last = new long[files.length];
@@ -71,16 +75,17 @@ final class OverlappingSeries {
     private boolean overlaps(int id) {
         places.find(id);
         int count = 0;
+        long newest = Long.MIN_VALUE;
         for (int file = 0; file < files.length; file++) {
             if (!readTimes(file, count)) {
                 continue;
             }
-            for (int other = 0; other < count; other++) {
+            for (int other = 0; first[count] <= newest && other < count; other++) {
                 if (first[count] <= last[other] && first[other] <= last[count]) {
                     return true;
                 }
             }
-            count++;
+            newest = Math.max(newest, last[count++]);
         }
         return false;
     }

@@ -41,9 +41,13 @@ public final class ShardDigest {
     /** Sums that took less reading are not worth their heap while the shard is closed. */
     private static final long KEPT_VALUES_MIN = 100_000;
 
+    /** The first loads the indexes, so the others are seldom overtaken by a flush. */
+    private static final int BEGIN_ATTEMPTS = 3;
+
     private final ShardState shard;
     private final GridGeometry geometry;
     private final SeriesIndex index;
+    private final DigestFile file; // guarded by digesting
 
     /** Null before the first digest, and when the next one is to begin anew. */
     private RunningSums running;
@@ -62,15 +66,38 @@ public final class ShardDigest {
     /** About how many values were read to correct the sums of the footers. */
     private long valuesRead;
 
+    /**
+     * No index was loaded for the sums. They are not kept: the next change would load all under
+     * this object's lock. Guarded by {@link #digesting}.
+     */
+    private boolean fromFileAlone;
+
     /** What the first digest may begin with; null if nothing. */
     private volatile Seed seed;
+
+    /**
+     * What the shard had come to when the last digest that has ended began; null before the first.
+     */
+    private volatile Changes summed;
+
+    private record Changes(int ofContent, int deletes) {}
 
     private record Seed(RestingSums sums, int contentChanges) {}
 
     public ShardDigest(ShardState shard) {
         this.shard = shard;
+        this.file = new DigestFile(shard);
         this.geometry = shard.spec().grid();
         this.index = shard.services().index();
+    }
+
+    /** Whether no delete and no foreign file has come since the last digest. */
+    public boolean isCurrent() {
+        return changes().equals(summed);
+    }
+
+    private Changes changes() {
+        return new Changes(shard.contentChanges(), shard.deleteLog().kept().size());
     }
 
     /** The sums of one moment, and the deletes that it had. */
@@ -144,9 +171,15 @@ public final class ShardDigest {
     private <T> T addUp(Consumer<DigestGrid> sums, Function<Snapshot, T> last) {
         digesting.lock();
         try {
-            begin();
-            return addUpCounted(sums, last);
+            Changes before = changes();
+            for (int attempt = 1; !begin() && attempt < BEGIN_ATTEMPTS; attempt++) {}
+            T result = addUpCounted(sums, last);
+            summed = before;
+            return result;
         } finally {
+            if (fromFileAlone) {
+                forget();
+            }
             digesting.unlock();
         }
     }
@@ -154,7 +187,12 @@ public final class ShardDigest {
     private <T> T addUpCounted(Consumer<DigestGrid> sums, Function<Snapshot, T> last) {
         try (Counted counted = count(sums)) {
             if (!counted.left().isEmpty()) {
-                sums.accept(read(counted));
+                DigestGrid read = read(counted);
+                sums.accept(read);
+                counted.copy().ifPresent(grid -> grid.add(read));
+            }
+            if (counted.copy().isPresent() && file.isDue(counted.snapshot(), valuesRead)) {
+                file.write(counted.snapshot(), counted.copy().get());
             }
             return last.apply(counted.snapshot());
         }
@@ -162,13 +200,13 @@ public final class ShardDigest {
 
     /**
      * Begins the first sums without this object's lock, since of very many series they take
-     * seconds; under the lock if a flush or a compaction gets in between.
+     * seconds. False if a flush or a compaction got in between.
      */
-    private void begin() {
+    private boolean begin() {
         int before;
         synchronized (this) {
             if (running != null && contentChanges == shard.contentChanges()) {
-                return;
+                return true;
             }
             running = null;
             valuesRead = seeded().isPresent() ? valuesRead : 0;
@@ -180,10 +218,12 @@ public final class ShardDigest {
             begun.add(snapshot); // a flush that has counted already lets go of its cache any time
             // From this snapshot: a merge that has left already may drop the deleted rows any time.
             PendingReads deletes = begun.takePendingDeletes(snapshot);
-            if (install(begun, before, changes)) {
-                addOverlaps(begun, snapshot);
-                read(new Counted(snapshot, begun, deletes));
+            if (!install(begun, before, changes)) {
+                return false;
             }
+            addOverlaps(begun, snapshot);
+            read(new Counted(snapshot, begun, deletes, Optional.empty()));
+            return true;
         }
     }
 
@@ -218,14 +258,19 @@ public final class ShardDigest {
     }
 
     private RunningSums begunFrom(Snapshot snapshot) {
-        snapshot.load();
         List<String> files = RestingSums.namesOf(snapshot.files());
+        Optional<RestingSums> stored = file.read(snapshot);
+        Optional<RestingSums> kept =
+                seeded().filter(sums -> sums.files().equals(files)).or(() -> stored);
+        fromFileAlone =
+                !snapshot.hasCachedRows()
+                        && stored.filter(sums -> sums.deletes() == snapshot.kept().size())
+                                .isPresent();
+        if (!fromFileAlone) {
+            snapshot.load();
+        }
         return new RunningSums(
-                snapshot,
-                seeded().filter(sums -> sums.files().equals(files)),
-                geometry,
-                index,
-                shard.services().options().seriesOnHeapMax());
+                snapshot, kept, geometry, index, shard.services().options().seriesOnHeapMax());
     }
 
     /**
@@ -263,8 +308,13 @@ public final class ShardDigest {
                 .map(Seed::sums);
     }
 
-    /** What a digest counts at once, and what it has left to be read. */
-    private record Counted(Snapshot snapshot, RunningSums running, PendingReads left)
+    /**
+     * What a digest counts at once, and what it has left to be read.
+     *
+     * @param copy of the sums so far, if they may have to go into the {@link DigestFile}
+     */
+    private record Counted(
+            Snapshot snapshot, RunningSums running, PendingReads left, Optional<DigestGrid> copy)
             implements Closeable {
         @Override
         public void close() {
@@ -286,7 +336,12 @@ public final class ShardDigest {
             count(snapshot, changes);
             PendingReads left = running.takePending(snapshot);
             sums.accept(running.grid());
-            return new Counted(snapshot, running, left);
+            Optional<DigestGrid> copy =
+                    file.isDue(snapshot, left.isEmpty() ? valuesRead : Long.MAX_VALUE)
+                            ? Optional.of(new DigestGrid())
+                            : Optional.empty();
+            copy.ifPresent(grid -> grid.add(running.grid()));
+            return new Counted(snapshot, running, left, copy);
         } catch (RuntimeException e) {
             running = null;
             snapshot.close();

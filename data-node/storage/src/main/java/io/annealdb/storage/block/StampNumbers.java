@@ -7,7 +7,20 @@ final class StampNumbers {
     private final StampTable table = new StampTable(64);
     private int[] slots = new int[128]; // number + 1; 0 is free
 
+    private int last = -1;
+
+    /**
+     * The series of one agent have the same stamps in the same order: the next number is tried
+     * first.
+     */
     int of(long hlc, long rest) {
+        int next = last + 1;
+        boolean follows = next < table.size() && table.hlc(next) == hlc && table.rest(next) == rest;
+        last = follows ? next : find(hlc, rest);
+        return last;
+    }
+
+    private int find(long hlc, long rest) {
         int slot = slot(hlc, rest, slots);
         int known = slots[slot];
         if (known > 0) {

@@ -99,7 +99,9 @@ public final class ClusterCheck {
     }
 
     private OwnerRoots roots(List<ShardPlace> places) {
-        return OwnerRoots.gather(connection, image, places, owners::of);
+        OwnerRoots roots = OwnerRoots.gather(connection, image, places, owners::of);
+        summing |= roots.summing();
+        return roots;
     }
 
     private long listedMax() {
@@ -132,7 +134,7 @@ public final class ClusterCheck {
         }
     }
 
-    /** Whether the last check has left out copies that their nodes are still summing. */
+    /** Whether a check has left out copies that their nodes are still summing. */
     public boolean awaitsSums() {
         return summing;
     }
@@ -140,7 +142,7 @@ public final class ClusterCheck {
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
         OwnerRoots roots = roots(places);
-        summing = roots.summing();
+
         List<ShardCheck> checks =
                 new ArrayList<>(
                         SmallShards.map(places, roots, place -> check(place, roots, pair -> true)));

@@ -1,6 +1,7 @@
 package io.annealdb.cli.check;
 
 import io.annealdb.cli.connect.ClusterConnection;
+import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.image.repair.RootsCodec;
@@ -22,6 +23,10 @@ import java.util.function.Function;
  * @param summing whether a node has answered, but not yet for all its copies
  */
 public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard, boolean summing) {
+
+    public static final String STILL_SUMMING =
+            "nodes are still summing large shards, as after a start or a wide delete: try again later";
+
     /** Asks each owner once for all its shards. */
     public static OwnerRoots gather(
             ClusterConnection connection, ClusterImage image, List<ShardPlace> places) {
@@ -54,6 +59,13 @@ public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard, boolean s
                                         reply.getValue().getRootsCount()
                                                 < wanted.get(reply.getKey()).size());
         return new OwnerRoots(byShard, summing);
+    }
+
+    /** For decisions that would take a copy which is being summed for one that is away. */
+    public void requireSummed() {
+        if (summing) {
+            throw CommandFailure.failed(STILL_SUMMING);
+        }
     }
 
     public Map<NodeId, OwnerRoot> of(ShardId shard) {

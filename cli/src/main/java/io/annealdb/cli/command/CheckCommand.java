@@ -2,6 +2,7 @@ package io.annealdb.cli.command;
 
 import io.annealdb.cli.check.CheckedShard;
 import io.annealdb.cli.check.ClusterCheck;
+import io.annealdb.cli.check.OwnerRoots;
 import io.annealdb.cli.check.PointPage;
 import io.annealdb.cli.check.ShardScope;
 import io.annealdb.cli.connect.ClusterConnection;
@@ -65,9 +66,7 @@ final class CheckCommand implements Callable<Integer> {
                                                     .beside(each, page, verify));
             output.print(report, () -> CheckTable.print(report, context.terminal()));
             if (check.awaitsSums()) {
-                context.terminal()
-                        .note(
-                                "Nodes are still summing large shards, as after a start or a wide delete: check again later.");
+                context.terminal().note(OwnerRoots.STILL_SUMMING);
             }
             return ExitCode.of(report.verdict());
         }

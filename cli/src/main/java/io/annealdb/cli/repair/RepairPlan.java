@@ -73,6 +73,7 @@ public final class RepairPlan {
      */
     public RepairReport plan(List<ShardPlace> places, Optional<NodeId> wanted, Instant now) {
         OwnerRoots roots = OwnerRoots.gather(connection, image, places);
+        roots.requireSummed();
         PlanDigest digest = new PlanDigest(places, roots, wanted);
         ClusterCheck listing = ClusterCheck.beforeRepair(connection, image, pointsMax);
         Map<ShardId, ShardCheck> checks = new HashMap<>();

@@ -42,6 +42,9 @@ public record RepairStart(
     public long begin(ClusterConnection connection, ClusterImage image, Instant now, long seed) {
         List<ShardPlace> places = scope.in(image);
         OwnerRoots roots = OwnerRoots.gather(connection, image, places);
+        if (plan.isPresent() || acceptLoss) {
+            roots.requireSummed();
+        }
         PlanDigest digest = new PlanDigest(places, roots, start);
         plan.ifPresent(hash -> refuseChanged(hash, digest.hash()));
         if (!acceptLoss) {

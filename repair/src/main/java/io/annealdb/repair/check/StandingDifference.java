@@ -1,11 +1,14 @@
 package io.annealdb.repair.check;
 
+import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.repair.preview.DifferingPoints;
 import io.annealdb.repair.ring.Hop;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Tells what is lacking from what is under way, of a shard that is written to: a difference is real
@@ -29,7 +32,10 @@ public record StandingDifference(ShardCheck check, Map<Hop, DifferingPoints> poi
     public ShardCheck since(StandingDifference earlier) {
         List<PairDifference> standing =
                 check.differences().stream().filter(pair -> stands(pair, earlier)).toList();
-        return new ShardCheck(check.shard(), standing, check.missing(), check.unreachable());
+        // Nothing can be seen to stand at an owner that one of the looks has missed.
+        Set<NodeId> unreachable = new TreeSet<>(check.unreachable());
+        unreachable.addAll(earlier.check.unreachable());
+        return new ShardCheck(check.shard(), standing, check.missing(), List.copyOf(unreachable));
     }
 
     private boolean stands(PairDifference now, StandingDifference earlier) {

@@ -132,7 +132,7 @@ final class ContentExchange {
         if (findings.takesCounts()) {
             all.forEach(findings::missing);
         } else {
-            all.forEach(each -> inOrder.lacking(cell, each.series()));
+            all.forEach(each -> inOrder.missing(cell, each.series()));
         }
     }
 
@@ -259,7 +259,7 @@ final class ContentExchange {
         private final List<Series> found = new ArrayList<>();
 
         @Override
-        public void lacking(Cell cell, SeriesKey series) {
+        public void missing(Cell cell, SeriesKey series) {
             found.add(new Series(cell, series, null, null, Optional.empty()));
         }
 
@@ -273,7 +273,7 @@ final class ContentExchange {
             found.sort(Series.ORDER);
             for (Series each : found) {
                 if (each.ref == null) {
-                    leaves.lacking(each.cell, each.key);
+                    leaves.missing(each.cell, each.key);
                 } else {
                     leaves.differing(each.ref, each.key, each.own, each.theirs);
                 }

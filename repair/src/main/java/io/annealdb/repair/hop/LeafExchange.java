@@ -64,7 +64,7 @@ final class LeafExchange {
         this.salt = salt;
     }
 
-    void lacking(Cell cell, SeriesKey series) throws IOException {
+    void missing(Cell cell, SeriesKey series) throws IOException {
         if (open.size() == OPEN_MAX) {
             finish();
         }

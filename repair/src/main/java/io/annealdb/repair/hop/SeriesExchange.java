@@ -72,7 +72,7 @@ final class SeriesExchange {
     /** Where it puts what it finds. */
     interface Found {
         /** The successor lacks all of it, or is to be sent all of it. */
-        void lacking(Cell cell, SeriesKey series);
+        void missing(Cell cell, SeriesKey series);
 
         /**
          * @param theirs what the successor says of it, if known
@@ -155,7 +155,7 @@ final class SeriesExchange {
     private void stream(List<CellSeries> cells) {
         for (CellSeries cell : cells) {
             meter.notCompared(cell.sums.values());
-            cell.forEachKey(series -> found.lacking(cell.cell, series));
+            cell.forEachKey(series -> found.missing(cell.cell, series));
         }
     }
 
@@ -200,7 +200,7 @@ final class SeriesExchange {
                     int tag = LeafRef.tag(own.sums.name(place));
                     List<Answer.Sum> sums = theirs.getOrDefault(tag, List.of());
                     if (sums.isEmpty()) {
-                        found.lacking(own.cell, key);
+                        found.missing(own.cell, key);
                     } else {
                         boolean one = sums.size() == 1 && sharing.get(tag) == 1;
                         found.differing(

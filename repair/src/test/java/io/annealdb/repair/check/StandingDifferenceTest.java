@@ -51,6 +51,14 @@ class StandingDifferenceTest {
     }
 
     @Test
+    void anOwnerThatTheEarlierLookHasMissedIsNotCalledEqual() {
+        ShardCheck without =
+                new ShardCheck(new ShardId(7), List.of(), List.of(), List.of(PAIR.to()));
+        assertThat(look(0, 100, 20).since(new StandingDifference(without, Map.of())).verdict())
+                .isEqualTo(ShardCheck.Verdict.INCOMPLETE);
+    }
+
+    @Test
     void whatWasNotThereBeforeIsUnderWay() {
         assertThat(lacking(20).since(lacking()).equal()).isTrue();
     }

@@ -76,7 +76,8 @@ public final class ShardDigest {
     private volatile Seed seed;
 
     /**
-     * What the shard had come to when the last digest that has ended began; null before the first.
+     * What the shard had come to when the last digest that has ended began; null unless its sums
+     * are kept.
      */
     private volatile Changes summed;
 
@@ -174,7 +175,7 @@ public final class ShardDigest {
             Changes before = changes();
             for (int attempt = 1; !begin() && attempt < BEGIN_ATTEMPTS; attempt++) {}
             T result = addUpCounted(sums, last);
-            summed = before;
+            summed = fromFileAlone ? null : before;
             return result;
         } finally {
             if (fromFileAlone) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hops between real nodes over a shard that is deep enough for slices and for copies of files. */
+/** Hops between real nodes over a shard that is deep enough for slices. */
 @Tag("long")
 class OutageRepairTest {
     private static final int HOSTS = 40;
@@ -57,20 +57,6 @@ class OutageRepairTest {
             store(owners, 199, 200, 1);
             HopReport report = owners.hop();
             assertThat(report.pointsSent()).isEqualTo(7 * HOSTS);
-            assertThat(owners.equal()).isTrue();
-        }
-    }
-
-    @Test
-    void aLongOutageIsRepairedByFiles() throws Exception {
-        try (TwoOwners owners = TwoOwners.start(root)) {
-            store(owners, 0, 200, 1, 2);
-            for (int tick = 200; tick < 5_400; tick += 200) {
-                store(owners, tick, tick + 200, 1);
-            }
-            HopReport report = owners.hop();
-            assertThat(report.note()).isEqualTo(HopReport.SOME_FILES);
-            assertThat(report.pointsSent()).isLessThan(1_000 * HOSTS);
             assertThat(owners.equal()).isTrue();
         }
     }

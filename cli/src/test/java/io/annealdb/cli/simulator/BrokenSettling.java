@@ -24,6 +24,7 @@ import io.annealdb.storage.FreshOutcome;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Settling;
 import io.annealdb.storage.Shard;
+import io.annealdb.storage.SummedView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -214,11 +215,11 @@ enum BrokenSettling implements Sabotage {
                     (shard, call) -> {
                         Object answer = call.proceed();
                         Optional<Fence> fence = shard.settling().fence();
-                        return call.is("digest") && fence.isPresent()
-                                ? without(
-                                        shard.settling().openCells(fence.get().hlc()),
-                                        (DigestGrid) answer)
-                                : answer;
+                        if (fence.isEmpty() || !(answer instanceof SummedView summed)) {
+                            return answer;
+                        }
+                        CellSet hot = shard.settling().openCells(fence.get().hlc());
+                        return new SummedView(summed.view(), without(hot, summed.sums()));
                     });
         }
 

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ class CommandJarsTest {
     private static final String ROOT = "io.annealdb.cli.command.RootCommand";
 
     @Test
+    @Tag("long")
     void theyHaveWhatTheirCodeCanReach() throws IOException {
         String launcher = Files.readString(LAUNCHER);
         List<String> commands =

@@ -11,6 +11,7 @@ import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage in a block file costs the blocks that it is in, and nothing else. */
@@ -69,6 +70,7 @@ class BlockSalvageTest {
     }
 
     @Test
+    @Tag("long")
     void whereverABitFlipsNothingIsShownThatWasNotWrittenOrWasDeleted() throws IOException {
         int salvaged = 0;
         int places = 60;

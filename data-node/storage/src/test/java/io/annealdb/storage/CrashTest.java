@@ -122,6 +122,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void theForgettingOfValuesMayBeCutShortAnywhere() throws IOException {
         boolean finished = false;
         for (long step = 1; !finished; step++) {

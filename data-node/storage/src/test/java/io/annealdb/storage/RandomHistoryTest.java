@@ -33,7 +33,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever happens to a shard, it holds what the model holds. */
 class RandomHistoryTest {
     static LongStream fewSeeds() {
-        return LongStream.range(0, 105);
+        return LongStream.range(0, 50);
+    }
+
+    static LongStream moreSeeds() {
+        return LongStream.range(50, 105);
     }
 
     static LongStream manySeeds() {
@@ -44,6 +48,13 @@ class RandomHistoryTest {
     @MethodSource("fewSeeds")
     void theShardHoldsWhatTheModelHolds(long seed) throws IOException {
         new History(seed).run(40);
+    }
+
+    @ParameterizedTest
+    @MethodSource("moreSeeds")
+    @Tag("long")
+    void theShardHoldsWhatTheModelHoldsInMoreHistories(long seed) throws IOException {
+        theShardHoldsWhatTheModelHolds(seed);
     }
 
     @ParameterizedTest

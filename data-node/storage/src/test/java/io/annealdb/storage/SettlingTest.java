@@ -16,6 +16,7 @@ import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.ShardReads;
 import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -310,6 +311,7 @@ class SettlingTest {
     /** Also if the start that finds it is cut short in any step, and the next one finds less. */
     @ParameterizedTest
     @EnumSource(Loss.class)
+    @Tag("long")
     void lossTakesAllCellsBackTo0AndIsNotForgottenByAStartThatIsCutShort(Loss loss)
             throws IOException {
         boolean finished = false;

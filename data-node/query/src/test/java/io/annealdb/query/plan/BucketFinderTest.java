@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ class BucketFinderTest {
                 "Australia/Lord_Howe",
                 "Africa/Casablanca"
             })
+    @Tag("long")
     void bucketsAreThoseOfTheZonesRules(String name) {
         ZoneId zone = ZoneId.of(name);
         Random random = new Random(1);

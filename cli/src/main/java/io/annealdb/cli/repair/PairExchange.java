@@ -13,6 +13,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.repair.compare.ReplicaHealth;
+import io.annealdb.repair.coordinator.CoordinatorTimes;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.owner.OwnerRoot;
@@ -63,7 +64,7 @@ public final class PairExchange {
         requireOwner(place, second);
         ShardId shard = place.shard().id();
         Instant started = clock.instant();
-        OwnerRoots before = OwnerRoots.gather(connection, image, List.of(place));
+        OwnerRoots before = summedRoots(place);
         List<HopReport> hops = new ArrayList<>();
         mode.hops(first, second).forEach(hop -> hops.add(HopReport.planned(hop)));
         String failure = "";
@@ -90,11 +91,22 @@ public final class PairExchange {
                 failure = name(hop.from()) + " does not run the hop: " + words(e);
             }
         }
-        OwnerRoots after = OwnerRoots.gather(connection, image, List.of(place));
+        OwnerRoots after = summedRoots(place);
         if (failure.isEmpty()) {
             tellWhoIsWhole(shard, List.of(first, second), before.of(shard), after.of(shard));
         }
         return ended(place, started, hops, failure, after.of(shard));
+    }
+
+    private OwnerRoots summedRoots(ShardPlace place) {
+        OwnerRoots roots = OwnerRoots.gather(connection, image, List.of(place));
+        for (int calls = 1;
+                roots.summing() && calls < CoordinatorTimes.SUMMING_CALLS_MAX;
+                calls++) {
+            roots = OwnerRoots.gather(connection, image, List.of(place));
+        }
+        roots.requireSummed();
+        return roots;
     }
 
     private void requireOwner(ShardPlace place, NodeId node) {

@@ -125,6 +125,7 @@ enum BrokenSettling implements Sabotage {
                             .collect(
                                     Collectors.toMap(
                                             Map.Entry::getKey, each -> alike(each.getValue()))),
+                    answer.summing(),
                     answer.messageBytes());
         }
 

@@ -301,7 +301,7 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
             byShard.put(shards.get(i), roots.get(i));
             gathered.computeIfAbsent(shards.get(i), id -> new HashSet<>()).add(owner);
         }
-        return new OwnerRoots(byShard, (long) ROOT_BYTES * shards.size());
+        return new OwnerRoots(byShard, Set.of(), (long) ROOT_BYTES * shards.size());
     }
 
     @Override

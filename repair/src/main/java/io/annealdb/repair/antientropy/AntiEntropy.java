@@ -168,8 +168,9 @@ public final class AntiEntropy {
         Instant now = clock.instant();
         for (ShardFacts each : shards) {
             Look look = Look.of(now, at, roots.getOrDefault(each.shard(), Map.of()));
-            if (look.roots().size() < Math.min(2, each.living().size())) {
-                ShardMemory before = memories.get(each.shard());
+            ShardMemory before = memories.get(each.shard());
+            if (look.roots().size() < Math.min(2, each.living().size())
+                    || before.isSuspectMissingFrom(look, each)) {
                 lastCompared.putIfAbsent(each.shard(), before.checked());
                 memories.put(each.shard(), before.unanswered(now));
             } else {

@@ -4,6 +4,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.digest.ShardRoot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -119,6 +120,14 @@ record ShardMemory(
     /** The clock may have been set back. */
     private static Instant notAfter(Instant time, Instant now) {
         return time.isAfter(now) ? now : time;
+    }
+
+    /** Whether a look is equal only because the living owners that differed gave no root. */
+    boolean isSuspectMissingFrom(Look look, ShardFacts facts) {
+        Set<NodeId> missing = new HashSet<>(facts.living());
+        missing.removeAll(look.roots().keySet());
+        return look.equal()
+                && suspicion.filter(earlier -> earlier.without(missing).equal()).isPresent();
     }
 
     /** Too few owners have answered a look for a comparison: what was suspected still is. */

@@ -13,13 +13,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Waits for owners that come or go and do not answer: without them their change comes to nothing,
- * and all that was copied would be copied again. A job waits for a node once, and not for each of
- * its shards anew. For one thread.
+ * and all that was copied would be copied again. Also waits for owners that are still summing their
+ * copy. A job waits for a node once, and not for each of its shards anew. For one thread.
  */
 final class AwaitedOwners {
     private static final Logger log = LoggerFactory.getLogger(AwaitedOwners.class);
 
     private final CoordinatorTimes times;
+
+    /** Calls in a row that a node has answered without its root. */
+    private final Map<NodeId, Integer> summingCalls = new HashMap<>();
 
     /** For nodes that have not answered since. */
     private final Map<NodeId, Duration> waited = new HashMap<>();
@@ -53,6 +56,20 @@ final class AwaitedOwners {
             log.warn("owners of a shard change, and nodes {} do not answer: waits", awaited);
         }
         return true;
+    }
+
+    /** Whether one is still summing its copy, and is worth being asked again. */
+    boolean mayFinishSumming(Gathering gathering) {
+        gathering.live().forEach(summingCalls::remove);
+        boolean waits = false;
+        for (NodeId node : gathering.summing()) {
+            int calls = summingCalls.merge(node, 1, Integer::sum);
+            if (calls == 1) {
+                log.info("waiting for node {} to sum a large copy", node);
+            }
+            waits |= calls < CoordinatorTimes.SUMMING_CALLS_MAX;
+        }
+        return waits;
     }
 
     /** The job has made a pause, one for all its rings. */

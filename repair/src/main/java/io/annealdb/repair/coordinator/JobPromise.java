@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /**
  * The latest time of equality that a job promises: one ring for each shard whose owners differ.
  * Stated in the log once all roots are known, before the first hop; stated anew only when owners
- * come, die or lose something, and then it says why. For one thread.
+ * come, die, lose something or have to be waited for, and then it says why. For one thread.
  */
 final class JobPromise {
     /**
@@ -124,7 +124,8 @@ final class JobPromise {
         }
     }
 
-    private void noteReason(String why) {
+    /** The next {@link #restate} promises anew. */
+    void noteReason(String why) {
         reason = reason.or(() -> Optional.of(why));
     }
 
@@ -142,7 +143,7 @@ final class JobPromise {
         broken.removeAll(owners.coming()); // they have had nothing to lose
         return new Ground(
                 owners,
-                new TreeSet<>(gathering.absent()),
+                less(gathering.absent(), gathering.summing()),
                 broken,
                 gathering.bytesMax(),
                 gathering.isSizeKnown());

@@ -183,6 +183,7 @@ public final class JobRun {
     private static boolean fitsIntoBatch(RepairJob job, ShardRepair repair, Gathering copies) {
         return repair.plannedRoots() == 0
                 && copies.isSizeKnown()
+                && copies.summing().isEmpty()
                 && Batching.isSmall(copies.bytesMax(), job.order().rate());
     }
 

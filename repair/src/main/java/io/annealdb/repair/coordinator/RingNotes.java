@@ -18,6 +18,14 @@ record RingNotes(ShardOwners shards, ShardId shard) {
         return "no owner answers: " + names(gathering.absent());
     }
 
+    String summing(Gathering gathering) {
+        return "%s had to sum its copy of shard %s".formatted(names(gathering.summing()), shard);
+    }
+
+    String stillSumming(Gathering gathering) {
+        return summing(gathering) + ", and has not finished: start the repair again later";
+    }
+
     String nobodyWhole(String what, Gathering gathering) {
         return ("%s: no live owner holds shard %s whole.%s use --accept-loss to serve what is"
                         + " left of it.")
@@ -49,6 +57,9 @@ record RingNotes(ShardOwners shards, ShardId shard) {
     }
 
     String whyNotCertified(Gathering gathering, boolean someWhole, int rings) {
+        if (!gathering.summing().isEmpty()) {
+            return stillSumming(gathering);
+        }
         if (!gathering.absent().isEmpty()) {
             return names(gathering.absent()) + " did not answer: nothing is certified";
         }

@@ -162,7 +162,9 @@ final class ShardRing {
      */
     void begin(boolean anyBegun) {
         List<NodeId> needed = last().absentForMove();
-        if (!record.isAsPlanned(last())) {
+        if (waitsForSums()) {
+            stage = Stage.GATHERING;
+        } else if (!record.isAsPlanned(last())) {
             giveUp(
                     "the digests have changed since the plan was made, and nothing was sent; run"
                             + " --dry-run again");
@@ -180,6 +182,15 @@ final class ShardRing {
         } else {
             stage = Stage.PLANNING;
         }
+    }
+
+    private boolean waitsForSums() {
+        boolean waits = tools.awaited().mayFinishSumming(last());
+        if (waits) {
+            tools.promise().noteReason(notes.summing(last()));
+            retries.awaitOwner();
+        }
+        return waits;
     }
 
     private boolean waitsForOwners(boolean anyBegun) {
@@ -212,7 +223,12 @@ final class ShardRing {
         standing = Standing.of(gathering, certificate);
         record.noteAbsent(gathering.absent());
         List<NodeId> live = gathering.live();
-        if (live.isEmpty()) {
+        if (waitsForSums()) {
+            stage = Stage.GATHERING;
+        } else if (!gathering.summing().isEmpty()
+                && (gathering.whole().isEmpty() || job.order().acceptLoss())) {
+            giveUp(notes.stillSumming(gathering));
+        } else if (live.isEmpty()) {
             giveUp(notes.nobodyAnswers(gathering));
         } else if (!standing.certificateReached() && retries.awaitAdoption()) {
             stage = Stage.GATHERING;
@@ -343,7 +359,7 @@ final class ShardRing {
     void close(boolean anyBegun) {
         Gathering gathering = last();
         record.noteAbsent(gathering.absent());
-        if (waitsForOwners(anyBegun)) {
+        if (waitsForSums() || waitsForOwners(anyBegun)) {
             return;
         }
         // One that has come back is no source before it is known how it stands (rules.md R5).

@@ -8,10 +8,8 @@ import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.Settling;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -22,12 +20,14 @@ import java.util.stream.Collectors;
  * @param at R; 0 if it was not known
  * @param leftOut cells that do not count in the roots
  * @param roots of those that answered, by owner
+ * @param summing absent owners that respond, but are still summing their copy
  */
 public record Gathering(
-        OwnerSet owners, long at, CellSet leftOut, SortedMap<NodeId, OwnerRoot> roots) {
-    Gathering(OwnerSet owners, long at, CellSet leftOut, Map<NodeId, OwnerRoot> roots) {
-        this(owners, at, leftOut, new TreeMap<>(roots));
-    }
+        OwnerSet owners,
+        long at,
+        CellSet leftOut,
+        SortedMap<NodeId, OwnerRoot> roots,
+        Set<NodeId> summing) {
 
     /** Owners that answered, sorted. */
     public List<NodeId> live() {

@@ -1,10 +1,12 @@
 package io.annealdb.repair.roots;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.Sleeper;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.OwnerRoots;
+import io.annealdb.repair.owner.OwnerSet;
 import io.annealdb.repair.owner.OwnerUnavailableException;
 import io.annealdb.repair.owner.Owners;
 import io.annealdb.repair.owner.PendingAnswer;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +78,7 @@ public final class RootGatherer {
 
     private OwnerRoots askSingly(NodeId owner, RootsQuestion all) {
         Map<ShardId, OwnerRoot> roots = new HashMap<>();
+        Set<ShardId> summing = new HashSet<>();
         singly.repeat(
                 owner,
                 all.shards(),
@@ -84,12 +89,14 @@ public final class RootGatherer {
                                     all.at(),
                                     all.repairId(),
                                     all.withSettledCells());
-                    ask(Map.of(owner, one))
-                            .values()
-                            .forEach(answer -> roots.putAll(answer.byShard()));
-                    return roots.containsKey(shard.shard());
+                    OwnerRoots answer = ask(Map.of(owner, one)).get(owner);
+                    if (answer != null) {
+                        roots.putAll(answer.byShard());
+                        summing.addAll(answer.summing());
+                    }
+                    return answer != null;
                 });
-        return new OwnerRoots(roots, 0);
+        return new OwnerRoots(roots, summing, 0);
     }
 
     private Map<NodeId, OwnerRoots> answers(GatherOrder order) throws InterruptedException {
@@ -109,21 +116,25 @@ public final class RootGatherer {
             GatherOrder order, Map<NodeId, OwnerRoots> answers) {
         Map<ShardId, Gathering> gathered = new LinkedHashMap<>();
         order.shards()
-                .forEach(
-                        (shard, ownerSet) -> {
-                            Map<NodeId, OwnerRoot> roots = new HashMap<>();
-                            for (NodeId owner : ownerSet.owners()) {
-                                OwnerRoots answer = answers.get(owner);
-                                if (answer != null && answer.byShard().containsKey(shard)) {
-                                    roots.put(owner, answer.byShard().get(shard));
-                                }
-                            }
-                            gathered.put(
-                                    shard,
-                                    new Gathering(
-                                            ownerSet, order.at(), order.leftOut(shard), roots));
-                        });
+                .keySet()
+                .forEach(shard -> gathered.put(shard, gathering(order, shard, answers)));
         return gathered;
+    }
+
+    private static Gathering gathering(
+            GatherOrder order, ShardId shard, Map<NodeId, OwnerRoots> answers) {
+        OwnerSet owners = order.shards().get(shard);
+        SortedMap<NodeId, OwnerRoot> roots = new TreeMap<>();
+        Set<NodeId> summing = new TreeSet<>();
+        for (NodeId owner : Each.filter(owners.owners(), answers::containsKey)) {
+            OwnerRoots answer = answers.get(owner);
+            if (answer.byShard().containsKey(shard)) {
+                roots.put(owner, answer.byShard().get(shard));
+            } else if (answer.summing().contains(shard)) {
+                summing.add(owner);
+            }
+        }
+        return new Gathering(owners, order.at(), order.leftOut(shard), roots, summing);
     }
 
     private Map<NodeId, OwnerRoots> ask(Map<NodeId, RootsQuestion> asked) {

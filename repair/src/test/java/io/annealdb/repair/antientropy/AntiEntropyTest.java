@@ -93,6 +93,22 @@ class AntiEntropyTest {
     }
 
     @Test
+    void aDifferenceIsRememberedWhileItsOwnerGivesNoRoot() throws Exception {
+        cluster.write(cluster.shard(7), 99, 1, 2);
+        while (cluster.calls == 0) {
+            pass(1);
+        }
+        cluster.silent.add(WatchedCluster.OWNERS.get(2));
+        pass(15);
+        assertThat(cluster.started).isEmpty();
+
+        cluster.silent.clear();
+        pass(12);
+
+        assertThat(cluster.started).containsExactly("owners differ: 7");
+    }
+
+    @Test
     void aClockThatIsSetBackDelaysNoRepair() throws Exception {
         cluster.write(cluster.shard(7), 99, 1, 2);
         pass(59);

@@ -172,7 +172,7 @@ final class WatchedCluster implements ClusterWatch, BackgroundJobs {
                             "",
                             written ? open(closed) : Settling.NONE));
         }
-        return new OwnerRoots(roots, 50L * shards.size());
+        return new OwnerRoots(roots, Set.of(), 50L * shards.size());
     }
 
     private static Settling open(ShardRoot closed) {

@@ -84,6 +84,51 @@ class RingBatchTest {
     }
 
     @Test
+    void aCopyThatIsBeingSummedIsWaitedForInARingOfItsOwn() {
+        TestCluster cluster = differing(3, 2);
+        cluster.summingCalls.put(new ShardId(8), 20);
+        List<Long> hops = shardsOfHops(cluster);
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+        assertThat(hops).containsExactly(7L, 9L, 7L, 9L, 8L, 8L);
+        assertThat(cluster.promises)
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("had to sum its copy of shard 8");
+    }
+
+    @Test
+    void aCopyThatIsSummedAfterItsRingIsCertified() {
+        TestCluster cluster = differing(1, 2);
+        cluster.beforeHop(2, () -> cluster.summingCalls.put(new ShardId(7), 20));
+
+        assertThat(uncertified(repair(cluster))).isEmpty();
+    }
+
+    @Test
+    void aSumThatNeverEndsLeavesTheOtherOwnersToBeRepaired() {
+        TestCluster cluster = differing(1, 3);
+        cluster.summingCalls.put(new ShardId(7), Integer.MAX_VALUE);
+
+        var shard = repair(cluster).shards().get(0);
+
+        assertThat(shard.equal()).containsExactly(new NodeId(1), new NodeId(3));
+        assertThat(shard.note()).contains("had to sum", "again later");
+    }
+
+    @Test
+    void noLossIsAcceptedBesideACopyThatIsBeingSummed() {
+        TestCluster cluster = differing(1, 2);
+        cluster.loseDisk(1);
+        cluster.summingCalls.put(new ShardId(7), Integer.MAX_VALUE);
+        cluster.startJob(1, true);
+
+        assertThat(cluster.run().shards().get(0).note()).contains("again later");
+        assertThat(cluster.accepted).isEmpty();
+    }
+
+    @Test
     void anOwnerThatDiesCostsOneFailedHop() {
         TestCluster cluster = differing(10, 3);
         cluster.beforeHop(3, () -> cluster.kill(2));

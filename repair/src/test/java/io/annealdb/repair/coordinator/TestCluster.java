@@ -110,6 +110,9 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     /** Shards for which the second owner fails whenever it is asked for roots. */
     final Set<ShardId> unanswerable = new HashSet<>();
 
+    /** For how many more calls the second owner is summing its copies. */
+    final Map<ShardId, Integer> summingCalls = new HashMap<>();
+
     /** Shards for which an owner refuses a whole message that rings have ended. */
     final Set<ShardId> unendable = new HashSet<>();
 
@@ -318,16 +321,21 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
         checkAlive(owner);
         whileAsked.run();
         Map<ShardId, OwnerRoot> answers = new HashMap<>();
+        Set<ShardId> summing = new HashSet<>();
         for (RootsQuestion.Asked asked : question.shards()) {
             if (owner.value() == 2 && unanswerable.contains(asked.shard())) {
                 throw new OwnerUnavailableException(owner, "no answer in time");
+            }
+            if (owner.value() == 2 && summingCalls.merge(asked.shard(), -1, Integer::sum) >= 0) {
+                summing.add(asked.shard());
+                continue;
             }
             long bytes = large.contains(asked.shard()) ? 20_000_000 : 0;
             answers.put(
                     asked.shard(),
                     copies.get(asked.shard()).get(owner).answer(owner, question, asked, bytes));
         }
-        return new OwnerRoots(answers, 80L * answers.size());
+        return new OwnerRoots(answers, summing, 80L * answers.size());
     }
 
     /** What a plan would note of the owners now. */

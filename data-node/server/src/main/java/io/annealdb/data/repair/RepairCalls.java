@@ -140,11 +140,9 @@ public final class RepairCalls implements Closeable {
                 : Each.map(question.shards(), asked -> roots.answer(question, asked));
     }
 
-    /** A question about several shards without those that are still being summed. */
+    /** A question without the shards that are still being summed. */
     public RootsQuestion answerable(RootsQuestion question) {
-        if (question.shards().size() < 2) {
-            return question;
-        }
+
         Set<ShardId> late =
                 summing.unfinished(
                         question.shards().stream()

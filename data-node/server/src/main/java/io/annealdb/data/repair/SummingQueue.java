@@ -6,6 +6,7 @@ import io.annealdb.storage.Shard;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,8 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sums large copies one at a time in the background, the newest first. After a wide delete that
  * takes minutes for each, and a question about many roots leaves out those that are not done: else
- * its deadline would pass, and none of this node's shards would be compared. A shard has one entry
- * at most. For any thread.
+ * its deadline would pass, and none of this node's shards would be compared. A copy that is asked
+ * about alone holds up no other answer, so it goes first, and each such question waits anew. A
+ * shard has one entry at most. For any thread.
  */
 final class SummingQueue {
     /** Reading all of a smaller copy takes a second or two. */
@@ -35,10 +37,15 @@ final class SummingQueue {
     private static final Logger LOG = LoggerFactory.getLogger(SummingQueue.class);
 
     /** Nobody waits for it after {@code dueMillis}. */
-    private record Entry(Shard shard, long dueMillis, CountDownLatch done) {}
+    private record Entry(Shard shard, boolean urgent, long dueMillis, CountDownLatch done) {
+        Entry urgentUntil(long millis) {
+            return new Entry(shard, true, millis, done);
+        }
+    }
 
-    private static final Comparator<Entry> NEWEST_LAST =
-            Comparator.comparingLong(entry -> entry.shard.spec().grid().range().end());
+    private static final Comparator<Entry> PRIORITY =
+            Comparator.comparing(Entry::urgent)
+                    .thenComparingLong(entry -> entry.shard.spec().grid().range().end());
 
     private final Executor threads;
     private final InstantSource clock;
@@ -57,11 +64,9 @@ final class SummingQueue {
     /** Has some copies summed, waits a while, and returns those that are not done. */
     Set<ShardId> unfinished(List<Shard> shards) {
         Set<ShardId> unfinished = new HashSet<>();
-        for (Entry entry :
-                add(
-                        Each.filter(
-                                shards,
-                                shard -> !shard.isSummed() && shard.bytes() >= largeBytes))) {
+        List<Shard> slow =
+                Each.filter(shards, shard -> !shard.isSummed() && shard.bytes() >= largeBytes);
+        for (Entry entry : add(slow, shards.size() == 1)) {
             if (!await(entry)) {
                 unfinished.add(entry.shard.spec().id());
             }
@@ -69,15 +74,19 @@ final class SummingQueue {
         return unfinished;
     }
 
-    private synchronized List<Entry> add(List<Shard> shards) {
+    private synchronized List<Entry> add(List<Shard> shards, boolean alone) {
         long due = clock.millis() + waitMax.toMillis();
-        List<Entry> added =
-                Each.map(
-                        shards,
-                        shard ->
-                                entries.computeIfAbsent(
-                                        shard.spec().id(),
-                                        id -> new Entry(shard, due, new CountDownLatch(1))));
+        List<Entry> added = new ArrayList<>();
+        for (Shard shard : shards) {
+            Entry entry =
+                    entries.computeIfAbsent(
+                            shard.spec().id(),
+                            id -> new Entry(shard, false, due, new CountDownLatch(1)));
+            if (alone) {
+                entries.put(shard.spec().id(), entry.urgentUntil(entry.dueMillis));
+            }
+            added.add(alone ? entry.urgentUntil(due) : entry);
+        }
         startNext();
         return added;
     }
@@ -93,7 +102,7 @@ final class SummingQueue {
 
     private void startNext() {
         if (!working && !entries.isEmpty()) {
-            Entry next = Collections.max(entries.values(), NEWEST_LAST);
+            Entry next = Collections.max(entries.values(), PRIORITY);
             threads.execute(() -> sum(next));
             working = true;
         }

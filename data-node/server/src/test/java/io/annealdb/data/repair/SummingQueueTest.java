@@ -53,6 +53,7 @@ class SummingQueueTest {
             Shard shard =
                     engine.openOrCreate(new ShardSpec(new ShardId(id), "db", "autogen", grid));
             write(shard, 1);
+            shard.flush();
             shards.add(shard);
         }
     }
@@ -87,6 +88,18 @@ class SummingQueueTest {
 
         shards.get(0).store(new Delete(new Stamp(9, 1, 1), new SeriesPredicate.Every(), 0, 9));
         assertThat(queue.unfinished(shards)).containsOnly(new ShardId(1));
+    }
+
+    @Test
+    void aCopyThatIsAskedAboutAloneGoesNext() {
+        SummingQueue queue = new SummingQueue(tasks::add, time, 0, Duration.ZERO);
+        queue.unfinished(shards);
+        assertThat(queue.unfinished(shards.subList(0, 1))).hasSize(1);
+
+        tasks.remove().run();
+        tasks.remove().run();
+
+        assertThat(queue.unfinished(shards)).containsOnly(new ShardId(2));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.annealdb.image.repair;
 
 import com.google.protobuf.ByteString;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
@@ -18,9 +19,11 @@ import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.owner.Settling;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The question for roots of shards, and what an owner answers, as messages. */
 public final class RootsCodec {
@@ -94,8 +97,11 @@ public final class RootsCodec {
     public static OwnerRoots decode(NodeId owner, RootsRequest request, RootsReply reply) {
         RootsRequest withoutFence =
                 request.toBuilder().clearAt().clearRepairId().clearOwnerEpochs().build();
+        Map<ShardId, OwnerRoot> roots = decode(owner, reply);
+        Set<ShardId> summing = new HashSet<>(Each.map(request.getShardIdsList(), ShardId::new));
+        summing.removeAll(roots.keySet());
         return new OwnerRoots(
-                decode(owner, reply), withoutFence.getSerializedSize() + reply.getSerializedSize());
+                roots, summing, withoutFence.getSerializedSize() + reply.getSerializedSize());
     }
 
     /**

@@ -213,7 +213,7 @@ public final class LocalShard implements Shard {
 
     @Override
     public boolean isSummed() {
-        return digest.isCurrent();
+        return digest.isCurrent() || roots.known().isPresent();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.SideFiles;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.ShardReads;
+import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.Collections;
@@ -45,6 +46,18 @@ class DigestFileTest {
     @Test
     void aStartReadsNoBlockForTheRoot() throws IOException {
         assertThat(blocksForRootAfterCrash()).isZero();
+    }
+
+    @Test
+    void itsSumsFollowAFlushWhereTheIndexesAreLoaded() throws IOException {
+        fixture.crash();
+        TestEngine.opened(fixture.shard).root();
+
+        fixture.store(1);
+        fixture.shard.flush();
+
+        assertThat(fixture.shard.isSummed()).isTrue();
+        assertThat(fixture.shard.root()).isEqualTo(fixture.model.root());
     }
 
     @Test

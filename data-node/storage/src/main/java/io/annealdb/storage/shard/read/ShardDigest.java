@@ -50,7 +50,7 @@ public final class ShardDigest {
     private final DigestFile file; // guarded by digesting
 
     /** Null before the first digest, and when the next one is to begin anew. */
-    private RunningSums running;
+    private volatile RunningSums running;
 
     /** How often a flush or a compaction has let go of what it had read. */
     private int departures;
@@ -94,7 +94,7 @@ public final class ShardDigest {
 
     /** Whether no delete and no foreign file has come since the last digest. */
     public boolean isCurrent() {
-        return changes().equals(summed);
+        return running != null && changes().equals(summed);
     }
 
     private Changes changes() {
@@ -209,6 +209,7 @@ public final class ShardDigest {
             if (running != null && contentChanges == shard.contentChanges()) {
                 return true;
             }
+            summed = null;
             running = null;
             valuesRead = seeded().isPresent() ? valuesRead : 0;
             before = departures;
@@ -265,6 +266,7 @@ public final class ShardDigest {
                 seeded().filter(sums -> sums.files().equals(files)).or(() -> stored);
         fromFileAlone =
                 !snapshot.hasCachedRows()
+                        && !snapshot.files().stream().allMatch(each -> each.file().isLoaded())
                         && stored.filter(sums -> sums.deletes() == snapshot.kept().size())
                                 .isPresent();
         if (!fromFileAlone) {

@@ -66,7 +66,7 @@ final class IdleFlush {
     void look() {
         boolean merging = false;
         for (LocalShard shard : shards) {
-            long paused = clock.millis() - shard.lastWriteMillis();
+            long paused = pausedMillis(shard);
             boolean idle = paused >= pause.toMillis();
             boolean full = shard.cacheSize().backlog() >= FILE_BYTES_MIN;
             try {
@@ -84,6 +84,13 @@ final class IdleFlush {
                 LOG.error("{} could not be flushed", shard, e);
             }
         }
+    }
+
+    /** A start counts as a write for a moment: the first queries need the cores. */
+    private long pausedMillis(LocalShard shard) {
+        long now = clock.millis();
+        boolean starting = now >= beganMillis && now - beganMillis < SHORT_PAUSE.toMillis();
+        return now - Math.max(shard.lastWriteMillis(), starting ? beganMillis : 0);
     }
 
     /** Has its files merged, if that is due. */

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class IdleFlushTest {
@@ -56,6 +57,21 @@ class IdleFlushTest {
             lookAfter(PAUSE, much, little);
             assertThat(little.hasUnflushedRows()).isFalse();
         }
+    }
+
+    @Test
+    void replayedRowsAreNotFlushedWhileTheNodeStarts() throws Exception {
+        Fixture fixture = new Fixture(1);
+        fixture.store(10);
+        fixture.crash();
+        LocalShard shard = TestEngine.opened(fixture.shard);
+        Instant start = Instant.EPOCH.plus(Duration.ofDays(1));
+
+        lookAfter(start, Duration.ofSeconds(4), shard);
+        assertThat(shard.hasUnflushedRows()).isTrue();
+
+        lookAfter(start, IdleFlush.SHORT_PAUSE, shard);
+        assertThat(shard.hasUnflushedRows()).isFalse();
     }
 
     @Test
@@ -173,14 +189,21 @@ class IdleFlushTest {
 
     /** Shards are written at the epoch, the time of {@link TestEngine}. */
     private static void lookAfter(Duration pause, LocalShard... shards) {
-        new IdleFlush(
+        lookAfter(Instant.EPOCH, pause, shards);
+    }
+
+    private static void lookAfter(Instant start, Duration pause, LocalShard... shards) {
+        var now = new AtomicReference<>(start);
+        var idle =
+                new IdleFlush(
                         List.of(shards),
                         PAUSE,
                         Duration.ZERO,
                         id -> false,
-                        () -> Instant.EPOCH.plus(pause),
-                        new StorageMetrics(new MetricRegistry()))
-                .look();
+                        now::get,
+                        new StorageMetrics(new MetricRegistry()));
+        now.set(start.plus(pause));
+        idle.look();
     }
 
     private static LocalShard written(LocalEngine engine, long id, String text) throws Exception {

@@ -88,7 +88,7 @@ final class ShardOwner implements ShardServices.Owner {
 
     @Override
     public RewritePace compactionPace(RewritePace giveUp) {
-        return compactionRate.pace(giveUp);
+        return compactionRate.pace(gate.whileRoomLasts(giveUp));
     }
 
     @Override

@@ -2,12 +2,14 @@ package io.annealdb.storage.engine;
 
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.HeapShortException;
+import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.WritesRefusedException;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,6 +173,22 @@ final class WriteGate {
                             + mebibytes(bytes)
                             + " more it would fall below min-free-disk-space. Make room on it.");
         }
+    }
+
+    /**
+     * Ends a merge when writes, hints or another merge have taken the room that it began with: its
+     * unfinished file would keep the node read-only, and then fill the disk.
+     */
+    RewritePace whileRoomLasts(RewritePace pace) {
+        long interval = options.limits().freeBytesMin() / LOOKS_PER_RESERVE;
+        AtomicLong unchecked = new AtomicLong();
+        return (valuesRead, bytesWritten) -> {
+            pace.after(valuesRead, bytesWritten);
+            if (unchecked.addAndGet(bytesWritten) > interval) {
+                unchecked.set(0);
+                checkRoom(0);
+            }
+        };
     }
 
     /** While the heap is short, small merges alone go on. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.Delete;
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.RewritePace;
@@ -28,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -148,6 +151,34 @@ class WriteGateTest {
         disk.fillUpAfter(Long.MAX_VALUE);
         TestEngine.opened(shard).compact();
         assertHolds();
+    }
+
+    @Test
+    void aMergeEndsWhenOthersTakeTheRoomThatItBeganWith() throws IOException {
+        boolean[] taken = {false};
+        open(
+                HookedDirectory.onEachBlockFile(
+                        disk, () -> disk.fillUpAfter(taken[0] ? RESERVE - 1 : Long.MAX_VALUE)),
+                keepingFree(RESERVE).compactAtFiles(2).build());
+        for (int file = 0; file < 2; file++) {
+            Rows.Builder batch = Rows.builder();
+            for (int series = 0; series < 2_000; series++) {
+                batch.add(
+                        SeriesKey.ofCanonical("m,n=" + series),
+                        file,
+                        rows.nextStamp(),
+                        Map.of("a", new FieldValue.FloatValue(random.nextDouble())));
+            }
+            shard.store(batch.build());
+            shard.flush();
+        }
+        scheduler.forget();
+        taken[0] = true;
+
+        assertThatThrownBy(TestEngine.opened(shard)::compact).hasMessageContaining("min-free-disk");
+
+        assertThat(disk.files()).noneMatch(path -> path.endsWith(".tmp"));
+        assertThat(shard.root().content().values()).isEqualTo(4_000);
     }
 
     @Test

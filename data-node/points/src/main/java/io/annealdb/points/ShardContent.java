@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /**
  * What a copy of a shard holds, to be read: of visible points alone, merged by stamp, deletes
@@ -203,6 +204,18 @@ public interface ShardContent extends NameSource {
      * @param ranking as that of a {@link Scan}
      */
     record Filter(RowPicker picker, long rowsMax, Optional<List<String>> ranking) {}
+
+    /**
+     * The same scan of less time at one of its ends, where that spares many series of its only
+     * measurement; else itself.
+     *
+     * @param suffices whether some rows of such a time, all picked by its filter, make those of
+     *     other times needless
+     */
+    default Scan nearEdge(
+            Scan scan, boolean earliest, Predicate<Iterator<SeriesColumns>> suffices) {
+        return scan;
+    }
 
     /** Some series of a scan, for one thread to read while others read other parts. */
     interface Part {

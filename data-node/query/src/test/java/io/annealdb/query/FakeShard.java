@@ -6,6 +6,7 @@ import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.MeasurementRange;
+import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
@@ -37,6 +38,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** A shard in memory. Runs are kept short, so that queries meet their seams. */
 final class FakeShard implements ShardSource, ShardContent {
@@ -313,6 +315,54 @@ final class FakeShard implements ShardSource, ShardContent {
     }
 
     /** One part, whose runs are offered as summaries first, as blocks are. */
+    /** Counts as no scan: the engine knows it from its indexes. */
+    @Override
+    public NameSource namesBetween(long minTime, long maxTime) {
+        FakeShard within = new FakeShard(id, times, runLength);
+        points.forEach(
+                (series, rows) ->
+                        rows.forEach(
+                                (time, fields) -> {
+                                    if (minTime <= time && time <= maxTime) {
+                                        within.put(series, time, fields);
+                                    }
+                                }));
+        return within;
+    }
+
+    @Override
+    public Scan nearEdge(Scan scan, boolean earliest, Predicate<Iterator<SeriesColumns>> suffices) {
+        if (scan.series().onlyMeasurement().isEmpty()) {
+            return scan;
+        }
+        TreeSet<Long> times = new TreeSet<>();
+        runs(scan).forEach(run -> Arrays.stream(run.times()).forEach(times::add));
+        return (earliest ? times : times.descendingSet())
+                .stream()
+                        .limit(3)
+                        .map(
+                                time ->
+                                        earliest
+                                                ? scan.between(scan.minTime(), time)
+                                                : scan.between(time, scan.maxTime()))
+                        .filter(
+                                shorter ->
+                                        suffices.test(
+                                                runs(shorter).stream()
+                                                        .map(
+                                                                run ->
+                                                                        scan.filter()
+                                                                                .map(
+                                                                                        filter ->
+                                                                                                filter.picker()
+                                                                                                        .pick(
+                                                                                                                run))
+                                                                                .orElse(run))
+                                                        .iterator()))
+                        .findFirst()
+                        .orElse(scan);
+    }
+
     @Override
     public List<Part> parts(Scan scan, int partsMax) {
         return List.of(

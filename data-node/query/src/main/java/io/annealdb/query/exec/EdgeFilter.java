@@ -1,7 +1,9 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterators;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
+import java.util.Iterator;
 
 /**
  * Ends the scan of a series for {@code first()} or {@code last()} under a condition on fields. The
@@ -31,6 +33,11 @@ final class EdgeFilter implements RowPicker {
             }
         }
         return 0;
+    }
+
+    /** Whether one of some picked rows has a value for each call. */
+    boolean isMetByAny(Iterator<SeriesColumns> runs) {
+        return Iterators.any(runs, run -> countToLimit(run) > 0);
     }
 
     @Override

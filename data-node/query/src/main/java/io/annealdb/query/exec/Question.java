@@ -415,7 +415,7 @@ public sealed interface Question<A> {
                             ? Math.min(means.threads, VALUE_PARTS_MAX)
                             : PARTS_A_THREAD * means.threads;
             List<Callable<GroupTotals>> parts = new ArrayList<>();
-            for (ShardContent.Part part : copy.parts(localScan(), partsMax)) {
+            for (ShardContent.Part part : copy.parts(localScan(copy), partsMax)) {
                 parts.add(() -> total(part, holding));
             }
             List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers, means.threads);
@@ -440,15 +440,21 @@ public sealed interface Question<A> {
         }
 
         /** Those of them that a shard of this node has to read. */
-        private ShardContent.Scan localScan() {
+        private ShardContent.Scan localScan(ShardContent copy) {
             RowSink.Edge edge = what.edge();
-            if (edge == RowSink.Edge.NONE || !what.filter().hasCondition()) {
+            if (edge == RowSink.Edge.NONE) {
                 return scan();
             }
-            return scan(
-                    edge == RowSink.Edge.FIRST,
-                    Optional.of(
-                            new ShardContent.Filter(new EdgeFilter(what), 1, Optional.empty())));
+            boolean earliest = edge == RowSink.Edge.FIRST;
+            EdgeFilter filter = new EdgeFilter(what);
+            ShardContent.Scan all =
+                    what.filter().hasCondition()
+                            ? scan(
+                                    earliest,
+                                    Optional.of(
+                                            new ShardContent.Filter(filter, 1, Optional.empty())))
+                            : scan();
+            return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
         }
 
         private ShardContent.Scan scan(boolean ascending, Optional<ShardContent.Filter> filter) {

@@ -30,6 +30,7 @@ class ShortReadsBudgetTest {
                             case "hasAtMost" -> true;
                             case "mayHold" -> (long) arguments[0] < 2_000;
                             case "cost" -> new ScanCost(series, 0, 1, blocks, 0);
+                            case "nearEdge" -> arguments[0];
                             default -> List.of();
                         });
     }

@@ -72,6 +72,7 @@ public final class BlockFile extends PinnedFile {
     private final Sections.Place[] sections;
     private final FileSummary summary;
     private final LazyIndex index;
+    private final LazyLifetimes lifetimes;
 
     /** The section as it is stored: decoded it would take many times as much, in each open file. */
     private final Sections.Packed measurements;
@@ -99,6 +100,7 @@ public final class BlockFile extends PinnedFile {
         this.summary = ends.summary();
         this.measurements = section(Sections.MEASUREMENTS);
         this.index = new LazyIndex(this);
+        this.lifetimes = new LazyLifetimes(this, index);
         try {
             index.open(numbering, whole);
             forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
@@ -307,6 +309,20 @@ public final class BlockFile extends PinnedFile {
         index.assumeIds(ids);
     }
 
+    /**
+     * Those of some series that may have a row here in a range of time that overlaps the file's,
+     * both ends included.
+     */
+    public RoaringBitmap idsBetween(RoaringBitmap series, long from, long to) {
+        RoaringBitmap held = RoaringBitmap.and(series, ids());
+        if (summary.minTime() < from || to < summary.maxTime()) {
+            lifetimes
+                    .forRead(held.getCardinality())
+                    .ifPresent(known -> known.keepBetween(held, from, to));
+        }
+        return held;
+    }
+
     /** Whether {@link #ids} answers without reading. */
     public boolean knowsIds() {
         return index.knowsIds();
@@ -422,9 +438,10 @@ public final class BlockFile extends PinnedFile {
         return statistics;
     }
 
-    /** Takes its statistics, stamps and index pages out of the cache. */
+    /** Takes its statistics, stamps, lifetimes and index pages out of the cache. */
     public synchronized void forgetSections() {
         index.evict();
+        lifetimes.evict();
         if (statistics != null) {
             statistics.evict();
         }

@@ -45,6 +45,12 @@ final class SectionCache {
         return reference;
     }
 
+    /** The section, which counts as the newest from here on; null if it was evicted. */
+    <T> T use(Reference<T> reference) {
+        T section = reference.get();
+        return entries.getIfPresent(reference) == null ? null : section;
+    }
+
     /**
      * @param reference as {@link #add} returned it; null for none
      */

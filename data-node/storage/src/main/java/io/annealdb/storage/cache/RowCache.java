@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -343,6 +344,22 @@ public final class RowCache {
             return all;
         }
         return known;
+    }
+
+    /** Those of some series that may have a row here in a range of time, both ends included. */
+    public RoaringBitmap idsBetween(RoaringBitmap some, long from, long to) {
+        RoaringBitmap held = RoaringBitmap.and(some, ids());
+        if (minTime < from || to < maxTime) {
+            RoaringBitmap outside = new RoaringBitmap();
+            for (IntIterator each = held.getIntIterator(); each.hasNext(); ) {
+                CachedSeries one = byId.get(each.next());
+                if (one.maxTime() < from || to < one.minTime()) {
+                    outside.add(one.id());
+                }
+            }
+            held.andNot(outside);
+        }
+        return held;
     }
 
     /** As {@link #forEachSeries}, in the order of their keys. */

@@ -2,65 +2,117 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Which series may have something in a cell that is compared. For one thread. */
 final class CellMembers {
+    /** Adds each of some series to the bitmap of its bucket. */
+    private interface Sorter {
+        void sort(RoaringBitmap series, RoaringBitmap[] buckets);
+    }
+
+    /**
+     * The series that may have a row in some slices of a window, and by bucket these and others.
+     */
+    private record InTime(
+            int window, SliceSet slices, RoaringBitmap series, RoaringBitmap[] buckets) {}
+
+    private final Snapshot snapshot;
+    private final GridGeometry geometry;
     private final SubcellSet narrowed;
-    private final Supplier<RoaringBitmap[]> ofBuckets;
-    private final IntFunction<RoaringBitmap[]> ofWindow;
-    private RoaringBitmap[] buckets; // null until asked for
-    private RoaringBitmap[] narrow = {}; // of the window that was asked for last
-    private int window = -1;
+    private final Sorter sorter;
+    private final IntFunction<RoaringBitmap[]> ofSubcells;
+    private final RoaringBitmap[] buckets = emptyBuckets();
+    private final RoaringBitmap sorted = new RoaringBitmap();
+    private InTime whole; // of the whole cell that was asked for last; null before
+    private InTime narrow; // the same of a narrowed one
 
     private CellMembers(
+            Snapshot snapshot,
+            GridGeometry geometry,
             SubcellSet narrowed,
-            Supplier<RoaringBitmap[]> ofBuckets,
-            IntFunction<RoaringBitmap[]> ofWindow) {
+            Sorter sorter,
+            IntFunction<RoaringBitmap[]> ofSubcells) {
+        this.snapshot = snapshot;
+        this.geometry = geometry;
         this.narrowed = narrowed;
-        this.ofBuckets = ofBuckets;
-        this.ofWindow = ofWindow;
+        this.sorter = sorter;
+        this.ofSubcells = ofSubcells;
     }
 
-    static CellMembers of(SnapshotSubcells subcells, SubcellSet narrowed) {
+    static CellMembers of(
+            Snapshot snapshot,
+            GridGeometry geometry,
+            SnapshotSubcells subcells,
+            SubcellSet narrowed) {
         return new CellMembers(
-                narrowed, subcells::ofBuckets, window -> subcells.ofWindow(window, narrowed));
+                snapshot,
+                geometry,
+                narrowed,
+                subcells::sortIntoBuckets,
+                window -> subcells.ofWindow(window, narrowed));
     }
 
-    /** By the hashes of all keys. */
-    static CellMembers of(RoaringBitmap held, SeriesIndex index, GridGeometry geometry) {
-        return new CellMembers(
-                SubcellSet.ALL,
-                () -> hashed(held, index, geometry),
-                window -> new RoaringBitmap[0]);
+    /** By the hashes of keys. */
+    static CellMembers of(Snapshot snapshot, GridGeometry geometry, SeriesIndex index) {
+        ItemHash hash = new ItemHash(geometry.key());
+        Sorter byKey =
+                (series, buckets) ->
+                        index.forEachKey(
+                                series,
+                                (key, id) ->
+                                        buckets[GridGeometry.bucket(hash.series(key))].add(id));
+        return new CellMembers(snapshot, geometry, SubcellSet.ALL, byKey, window -> emptyBuckets());
     }
 
-    private static RoaringBitmap[] hashed(
-            RoaringBitmap held, SeriesIndex index, GridGeometry geometry) {
+    static RoaringBitmap[] emptyBuckets() {
         RoaringBitmap[] buckets = new RoaringBitmap[GridGeometry.BUCKETS];
         Arrays.setAll(buckets, bucket -> new RoaringBitmap());
-        ItemHash hash = new ItemHash(geometry.key());
-        index.forEachKey(held, (key, id) -> buckets[GridGeometry.bucket(hash.series(key))].add(id));
         return buckets;
     }
 
-    /** Not to be changed. */
-    RoaringBitmap of(int ofWindowNumber, int bucket) {
-        if (narrowed.isWhole(ofWindowNumber, bucket)) {
-            if (buckets == null) {
-                buckets = ofBuckets.get();
-            }
-            return buckets[bucket];
+    /** Whether all subcells of a cell count. */
+    boolean isWhole(int window, int bucket) {
+        return narrowed.isWhole(window, bucket);
+    }
+
+    RoaringBitmap of(int window, int bucket, SliceSet slices) {
+        InTime members = isWhole(window, bucket) ? whole(window, slices) : narrow(window, slices);
+        return RoaringBitmap.and(members.buckets[bucket], members.series);
+    }
+
+    private InTime whole(int window, SliceSet slices) {
+        if (whole == null || whole.window != window || !whole.slices.equals(slices)) {
+            RoaringBitmap series = inTime(snapshot.ids(), window, slices);
+            sorter.sort(RoaringBitmap.andNot(series, sorted), buckets);
+            sorted.or(series);
+            whole = new InTime(window, slices, series, buckets);
         }
-        if (window != ofWindowNumber) {
-            window = ofWindowNumber;
-            narrow = ofWindow.apply(window);
+        return whole;
+    }
+
+    private InTime narrow(int window, SliceSet slices) {
+        boolean known = narrow != null && narrow.window == window;
+        if (!known || !narrow.slices.equals(slices)) {
+            RoaringBitmap[] some = known ? narrow.buckets : ofSubcells.apply(window);
+            narrow =
+                    new InTime(
+                            window, slices, inTime(RoaringBitmap.or(some), window, slices), some);
         }
-        return narrow[bucket];
+        return narrow;
+    }
+
+    private RoaringBitmap inTime(RoaringBitmap series, int window, SliceSet slices) {
+        RoaringBitmap found = new RoaringBitmap();
+        for (SliceSet.Span span : slices.spans(geometry, window)) {
+            found.or(snapshot.idsBetween(series, span.first(), span.last()));
+        }
+        return found;
     }
 }

@@ -8,6 +8,7 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
+import org.roaringbitmap.RoaringBitmap;
 
 /** Sums some cells of a snapshot from what its blocks and caches show. For one thread. */
 final class CellReader {
@@ -30,7 +31,7 @@ final class CellReader {
         DigestGrid read = new DigestGrid();
         SeriesReader reader = new SeriesReader(snapshot);
         index.forEachKey(
-                snapshot.ids(),
+                seriesIn(snapshot, cells),
                 (key, id) -> {
                     SeriesHash hash = sum.hash().series(key);
                     if (buckets.get(GridGeometry.bucket(hash))) {
@@ -38,6 +39,22 @@ final class CellReader {
                     }
                 });
         return read;
+    }
+
+    /** Those that may have a row in the windows of some cells. */
+    private RoaringBitmap seriesIn(Snapshot snapshot, BitSet cells) {
+        BitSet windows = new BitSet();
+        cells.stream().forEach(cell -> windows.set(cell / GridGeometry.BUCKETS));
+        RoaringBitmap all = snapshot.ids();
+        RoaringBitmap found = new RoaringBitmap();
+        for (int first = windows.nextSetBit(0); first >= 0; ) {
+            int end = windows.nextClearBit(first);
+            found.or(
+                    snapshot.idsBetween(
+                            all, geometry.windowStart(first), geometry.windowLast(end - 1)));
+            first = windows.nextSetBit(end);
+        }
+        return found;
     }
 
     static int cell(int window, int bucket) {

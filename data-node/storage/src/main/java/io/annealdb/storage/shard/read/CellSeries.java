@@ -24,8 +24,16 @@ import org.roaringbitmap.RoaringBitmap;
  * For one thread.
  */
 final class CellSeries {
-    /** Smaller cells are read alone: what follows may never be asked for. */
+    /**
+     * After a smaller cell others are summed only if none was skipped: they may never be asked for.
+     */
     private static final int LARGE_SERIES = 10_000;
+
+    /** After a still smaller one none are. */
+    private static final int SMALL_SERIES = 128;
+
+    /** Of the cells that are summed together, about: a call waits for all of them. */
+    private static final long AHEAD_VALUES_MAX = 1 << 22;
 
     private static final int SUM_BYTES = 50;
 
@@ -41,6 +49,7 @@ final class CellSeries {
     private final Map<Integer, SeriesSums> ahead = new HashMap<>();
     private int next = -1; // the cell behind those that were summed last
     private int step = 1;
+    private long cellValues; // of the cell that was asked for last
     private SliceSet slices = SliceSet.ALL; // of the cells that were summed last
 
     CellSeries(Snapshot snapshot, SeriesIndex index, GridGeometry geometry, CellMembers members) {
@@ -59,7 +68,7 @@ final class CellSeries {
                         geometry.windowStart(window), geometry.windowLast(window));
         DigestGrid grid = new DigestGrid();
         index.forEachKey(
-                members.of(window, bucket),
+                members.of(window, bucket, SliceSet.ALL),
                 (key, id) -> {
                     SeriesHash hash = sum.hash().series(key);
                     reader.startAll(key, id, wanted);
@@ -75,7 +84,7 @@ final class CellSeries {
     List<SeriesCount> counts(int window, int bucket) {
         return new SeriesCounter(
                         snapshot, index, geometry.windowStart(window), geometry.windowLast(window))
-                .count(members.of(window, bucket));
+                .count(members.of(window, bucket, SliceSet.ALL));
     }
 
     private SeriesReader readerOf(int window) {
@@ -95,21 +104,31 @@ final class CellSeries {
             read(window, bucket);
             known = ahead.remove(cell);
         }
+        cellValues = known.values();
         return known;
     }
 
     private void read(int window, int bucket) {
         int first = CellReader.cell(window, bucket);
-        boolean inTurn = next >= 0 && first >= next && first < next + GridGeometry.BUCKETS;
+        RoaringBitmap some = members.of(window, bucket, slices);
+        int skippedMax = some.getCardinality() >= LARGE_SERIES ? GridGeometry.BUCKETS - 1 : 0;
+        boolean inTurn =
+                some.getCardinality() >= SMALL_SERIES
+                        && next >= 0
+                        && first >= next
+                        && first <= next + skippedMax;
         step = inTurn ? Math.min(4 * step, GridGeometry.BUCKETS) : 1;
-        RoaringBitmap some = members.of(window, bucket).clone();
-        boolean large = some.getLongCardinality() >= LARGE_SERIES;
+        long cellsMax = Math.min(step, AHEAD_VALUES_MAX / Math.max(1, cellValues));
         int end = bucket + 1;
-        while (large
-                && end < Math.min(bucket + step, GridGeometry.BUCKETS)
-                && some.getLongCardinality() + members.of(window, end).getLongCardinality()
-                        <= AHEAD_MAX) {
-            some.or(members.of(window, end++));
+        for (;
+                end < Math.min(bucket + cellsMax, GridGeometry.BUCKETS)
+                        && members.isWhole(window, end) == members.isWhole(window, bucket);
+                end++) {
+            RoaringBitmap more = members.of(window, end, slices);
+            if (some.getLongCardinality() + more.getLongCardinality() > AHEAD_MAX) {
+                break;
+            }
+            some.or(more);
         }
         next = CellReader.cell(window, end - 1) + 1;
         ahead.clear();

@@ -6,8 +6,6 @@ import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The cells and subcells of a snapshot for one comparison. Subcells are summed of the files that
@@ -20,27 +18,21 @@ final class ComparedCells {
     private final GridGeometry geometry;
     private final SeriesIndex index;
     private final SubcellReader subcellReader;
-    private final Supplier<RoaringBitmap> held;
 
     private long windows; // a bit for each that the subcells are valid in
     private Optional<SnapshotSubcells> subcells = Optional.empty();
     private SubcellSet narrowed = SubcellSet.ALL;
     private CellSeries cells; // null until asked for
 
-    /**
-     * @param held all series of the snapshot
-     */
     ComparedCells(
             Snapshot snapshot,
             GridGeometry geometry,
             SeriesIndex index,
-            SubcellReader subcellReader,
-            Supplier<RoaringBitmap> held) {
+            SubcellReader subcellReader) {
         this.snapshot = snapshot;
         this.geometry = geometry;
         this.index = index;
         this.subcellReader = subcellReader;
-        this.held = held;
     }
 
     Optional<SubcellSums> subcellSums(long wanted) {
@@ -60,8 +52,8 @@ final class ComparedCells {
         }
         if (cells == null) {
             CellMembers members =
-                    subcells.map(known -> CellMembers.of(known, narrowed))
-                            .orElseGet(() -> CellMembers.of(held.get(), index, geometry));
+                    subcells.map(known -> CellMembers.of(snapshot, geometry, known, narrowed))
+                            .orElseGet(() -> CellMembers.of(snapshot, geometry, index));
             cells = new CellSeries(snapshot, index, geometry, members);
         }
         return cells;

@@ -11,6 +11,7 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
+import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -92,8 +93,7 @@ final class DirtyCells {
         if (!file.summary().isReachedBy(delete)) {
             return;
         }
-        RoaringBitmap held = file.ids(); // known to the index from here on
-        RoaringBitmap hit = index.select(delete.series(), held);
+        RoaringBitmap hit = DeletedSeries.in(List.of(file), delete, index);
         index.forEachKey(hit, (key, id) -> markHidden(file, delete, key, id));
     }
 

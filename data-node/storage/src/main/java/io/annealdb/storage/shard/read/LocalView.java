@@ -40,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
@@ -213,7 +214,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public boolean hasAtMost(SeriesPredicate predicate, long minTime, long maxTime, int max) {
-        return between(minTime, maxTime).hasAtMost(predicate, max);
+        return between(minTime, maxTime).hasAtMost(predicate, minTime, maxTime, max);
     }
 
     @Override
@@ -221,7 +222,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         ScanCost cost = ScanCost.NONE;
         Set<BlockFile> files = new HashSet<>();
         SnapshotSeries within = between(minTime, maxTime);
-        for (Candidate series : within.candidates(predicate)) {
+        for (Candidate series : within.candidates(predicate, minTime, maxTime)) {
             ScanCost own = inCaches(series, minTime, maxTime);
             for (ShardFile file : within.snapshot().files()) {
                 ScanCost there = inFile(file.file(), series.id(), minTime, maxTime);
@@ -292,7 +293,11 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     private boolean anyVisible(String measurement, String field, FieldType type) {
         Shape.Column[] lane = {new Shape.Column(field, type)};
-        for (Candidate series : all.candidates(new SeriesPredicate.MeasurementIs(measurement))) {
+        for (Candidate series :
+                all.candidates(
+                        new SeriesPredicate.MeasurementIs(measurement),
+                        Long.MIN_VALUE,
+                        Long.MAX_VALUE)) {
             probe().start(lane, series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
             if (probe.next()) {
                 return true;
@@ -308,7 +313,35 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
+    public Scan nearEdge(Scan scan, boolean earliest, Predicate<Iterator<SeriesColumns>> suffices) {
+        SnapshotSeries within = between(scan.minTime(), scan.maxTime());
+        if (!EdgeSearch.fits(scan) || within.isKnownToBeSmall(scan)) {
+            return scan;
+        }
+        RoaringBitmap series = within.select(scan.series());
+        if (scan.progress().isPresent()) {
+            new ShardProgress(scan, snapshot, index, this::fields).removeAnswered(series);
+        }
+        if (series.getCardinality() < SnapshotSeries.PRUNED_MIN) {
+            return scan;
+        }
+        return new EdgeSearch(within.snapshot(), scan, earliest)
+                .narrow(series, this::scan, suffices);
+    }
+
+    @Override
     public List<Part> parts(Scan scan, int partsMax) {
+        Scan needed =
+                scan.filteredRanking().isPresent()
+                        ? nearEdge(
+                                scan,
+                                scan.ascending(),
+                                runs -> EdgeSearch.hasRows(runs, scan.filteredRowsMax()))
+                        : scan;
+        return allParts(needed, partsMax);
+    }
+
+    private List<Part> allParts(Scan scan, int partsMax) {
         if (scan.minTime() > scan.maxTime()) {
             return List.of();
         }
@@ -319,8 +352,8 @@ public final class LocalView extends IndexedNames implements ShardView {
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
         Candidates series =
                 progress != null && progress.hasAnswers()
-                        ? within.unanswered(scan.series(), progress)
-                        : within.candidates(scan.series());
+                        ? within.unanswered(scan, progress)
+                        : within.candidates(scan.series(), scan.minTime(), scan.maxTime());
         return parts(scan, within.snapshot(), series, progress, partsMax);
     }
 
@@ -328,7 +361,8 @@ public final class LocalView extends IndexedNames implements ShardView {
     public List<Part> partsAfter(Scan scan, SeriesKey series, long time, int partsMax) {
         List<Part> parts = new ArrayList<>(parts(scan.restOf(series, time), 1));
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
-        Candidates later = within.candidates(scan.series()).after(series);
+        Candidates later =
+                within.candidates(scan.series(), scan.minTime(), scan.maxTime()).after(series);
         parts.addAll(parts(scan.unranked(), within.snapshot(), later, null, partsMax));
         return parts;
     }
@@ -389,7 +423,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     private ComparedCells cells() {
         if (cells == null) {
-            cells = new ComparedCells(snapshot, geometry, index, subcellReader, this::held);
+            cells = new ComparedCells(snapshot, geometry, index, subcellReader);
         }
         return cells;
     }

@@ -51,10 +51,12 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
             series.andNot(found);
         }
         for (BlockFile file : Lists.reverse(cut)) {
-            found.or(inBlocks(file, RoaringBitmap.and(series, file.ids())));
+            found.or(inBlocks(file, file.idsBetween(series, minTime, maxTime)));
             series.andNot(found);
         }
-        found.or(afterDeletes(doubtful));
+        if (!doubtful.isEmpty()) {
+            found.or(afterDeletes(snapshot.idsBetween(doubtful, minTime, maxTime)));
+        }
         return found;
     }
 

@@ -14,7 +14,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
      * Of so many rows in a row that a filter leaves out, the last is given all the same: so the
      * reader learns that the scan goes on, and can end it.
      */
-    private static final int LEFT_OUT_MAX = 65_536;
+    static final int LEFT_OUT_MAX = 65_536;
 
     /** Rows that a filter is given at once, at least. */
     private static final int FILTERED_MIN = 256;

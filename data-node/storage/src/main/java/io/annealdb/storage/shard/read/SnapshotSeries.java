@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.ShardView;
 import io.annealdb.storage.index.KeysInMemory;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
@@ -13,6 +14,9 @@ final class SnapshotSeries {
     /** So few series are looked for one by one, rather than all that the snapshot holds listed. */
     static final int LISTED_MIN = 256;
 
+    /** Fewer are read without asking whether their time is that of the scan. */
+    static final int PRUNED_MIN = 2_048;
+
     private final Snapshot snapshot;
     private final SeriesIndex index;
     private volatile KeysInMemory newestKeys; // null until series are listed by them
@@ -20,6 +24,8 @@ final class SnapshotSeries {
     private RoaringBitmap ids;
     private SeriesPredicate lastPredicate; // null before the first
     private Candidates lastCandidates;
+    private long lastFrom;
+    private long lastTo;
 
     SnapshotSeries(Snapshot snapshot, SeriesIndex index) {
         this.snapshot = snapshot;
@@ -42,23 +48,43 @@ final class SnapshotSeries {
         return narrow ? index.select(predicate, held()) : index.select(predicate);
     }
 
-    /** Those of the last predicate stay: whoever asks for a cost reads these series next. */
-    Candidates candidates(SeriesPredicate predicate) {
-        return predicate == lastPredicate
-                ? lastCandidates
-                : candidates(predicate, select(predicate));
+    /** Of many series, those that may have a row in a range of time, both ends included. */
+    private RoaringBitmap pruned(RoaringBitmap found, long from, long to) {
+        return found.getCardinality() < PRUNED_MIN
+                        || from <= snapshot.minTime() && snapshot.maxTime() <= to
+                ? found
+                : snapshot.idsBetween(found, from, to);
     }
 
-    private Candidates candidates(SeriesPredicate predicate, RoaringBitmap found) {
-        lastCandidates = inOrder(found);
-        lastPredicate = predicate;
+    /** Those of the last call stay: whoever asks for a cost reads these series next. */
+    Candidates candidates(SeriesPredicate predicate, long from, long to) {
+        if (!isLast(predicate, from, to)) {
+            remember(predicate, from, to, pruned(select(predicate), from, to));
+        }
         return lastCandidates;
     }
 
-    Candidates unanswered(SeriesPredicate predicate, ShardProgress progress) {
-        RoaringBitmap found = select(predicate);
+    /** Whether the scan's series were just selected, and are too few to be pruned. */
+    boolean isKnownToBeSmall(ShardView.Scan scan) {
+        return isLast(scan.series(), scan.minTime(), scan.maxTime())
+                && lastCandidates.size() < PRUNED_MIN;
+    }
+
+    private boolean isLast(SeriesPredicate predicate, long from, long to) {
+        return predicate == lastPredicate && from == lastFrom && to == lastTo;
+    }
+
+    private void remember(SeriesPredicate predicate, long from, long to, RoaringBitmap found) {
+        lastCandidates = inOrder(found);
+        lastPredicate = predicate;
+        lastFrom = from;
+        lastTo = to;
+    }
+
+    Candidates unanswered(ShardView.Scan scan, ShardProgress progress) {
+        RoaringBitmap found = select(scan.series());
         progress.removeAnswered(found);
-        return inOrder(found);
+        return inOrder(pruned(found, scan.minTime(), scan.maxTime()));
     }
 
     private Candidates inOrder(RoaringBitmap found) {
@@ -108,8 +134,8 @@ final class SnapshotSeries {
         series.andNot(absent);
     }
 
-    boolean hasAtMost(SeriesPredicate predicate, int max) {
-        if (predicate == lastPredicate) {
+    boolean hasAtMost(SeriesPredicate predicate, long from, long to, int max) {
+        if (isLast(predicate, from, to)) {
             return lastCandidates.size() <= max;
         }
         RoaringBitmap found = select(predicate);
@@ -119,7 +145,7 @@ final class SnapshotSeries {
         if (found.getCardinality() > max) {
             return false;
         }
-        candidates(predicate, found);
+        remember(predicate, from, to, found);
         return true;
     }
 

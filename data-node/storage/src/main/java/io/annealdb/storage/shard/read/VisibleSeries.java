@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Range;
 import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.block.BlockCursor;
@@ -57,7 +58,11 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
                         .collect(Collectors.partitioningBy(delete -> hidesAll(delete, summary)));
         RoaringBitmap shown =
                 RoaringBitmap.andNot(blocks.ids(), select(whole.get(true), blocks.ids()));
-        RoaringBitmap reached = select(whole.get(false), shown);
+        RoaringBitmap named = select(whole.get(false), shown);
+        RoaringBitmap reached = new RoaringBitmap();
+        for (Range<Long> times : HiddenSums.timesOf(whole.get(false)).asRanges()) {
+            reached.or(blocks.idsBetween(named, times.lowerEndpoint(), times.upperEndpoint()));
+        }
         RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
         shown.andNot(doubtful);
         shown.or(read(Snapshot.ofFiles(List.of(file), snapshot.kept()), doubtful));

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.collect.Lists;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
@@ -179,6 +180,20 @@ public record Snapshot(
             ids.or(part.cache().ids());
         }
         return ids;
+    }
+
+    /** Those of some series that may have a row in a range of time, both ends included. */
+    public RoaringBitmap idsBetween(RoaringBitmap series, long from, long to) {
+        Snapshot within = between(from, to);
+        RoaringBitmap found = new RoaringBitmap();
+        for (Part part : within.caches()) {
+            found.or(part.cache().idsBetween(series, from, to));
+        }
+        // The newest first: they are the smallest, and leave only series that have ended.
+        for (ShardFile file : Lists.reverse(within.files)) {
+            found.or(file.file().idsBetween(RoaringBitmap.andNot(series, found), from, to));
+        }
+        return found;
     }
 
     /** The deletes that may hide something of a series in a stretch of time. */

@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.write;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.SeriesReader;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Values that a merge leaves out: each by its series, time, field and type, and its stamp, if all
@@ -53,12 +55,14 @@ final class ForgottenValues {
         return !witnesses.isEmpty() && witnesses.stream().allMatch(each -> each.names(id));
     }
 
-    /** Whether some of them may be of the times of a file. */
-    boolean mayBeIn(FileSummary file) {
+    /** Whether some of them may be of the times and the series of a file. */
+    boolean mayBeIn(BlockFile file) {
+        FileSummary times = file.summary();
         return !witnesses.isEmpty()
                 && witnesses.get(0).files.stream()
-                        .map(named -> named.file().summary())
-                        .anyMatch(named -> named.overlaps(file.minTime(), file.maxTime()));
+                        .map(ShardFile::file)
+                        .filter(named -> named.summary().overlaps(times.minTime(), times.maxTime()))
+                        .anyMatch(named -> RoaringBitmap.intersects(named.ids(), file.ids()));
     }
 
     /** Of how many points a value was left out. */

@@ -5,6 +5,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.RewritePace;
 import io.annealdb.storage.block.BlockFile;
+import io.annealdb.storage.shard.read.DeletedSeries;
 import io.annealdb.storage.shard.read.ShardDigest;
 import io.annealdb.storage.shard.state.DeleteLog;
 import io.annealdb.storage.shard.state.KeptDeletes;
@@ -179,7 +180,7 @@ final class FullCompaction {
 
     private boolean isDone(List<ShardFile> group, KeptDeletes deletes) {
         return group.size() == 1
-                && !forgotten.mayBeIn(group.get(0).file().summary())
+                && !forgotten.mayBeIn(group.get(0).file())
                 && !mayHaveHidden(group.get(0), deletes);
     }
 
@@ -190,8 +191,8 @@ final class FullCompaction {
                 deletes.kept().subList(file.entry().deletesApplied(), deletes.size())) {
             Delete delete = kept.delete();
             if (blocks.summary().isReachedBy(delete)) {
-                RoaringBitmap held = blocks.ids(); // known to the index from here on
-                RoaringBitmap series = shard.services().index().select(delete.series(), held);
+                RoaringBitmap series =
+                        DeletedSeries.in(List.of(blocks), delete, shard.services().index());
                 if (series.stream()
                         .anyMatch(
                                 id ->

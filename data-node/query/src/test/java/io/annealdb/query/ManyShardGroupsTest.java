@@ -93,6 +93,18 @@ class ManyShardGroupsTest {
     }
 
     @Test
+    void seriesThatHaveEndedAreNotListedForTheirRows() {
+        FakeCluster cluster = new FakeCluster(1_000, 1, 50).create("db");
+        for (int pod = 0; pod < 12; pod++) {
+            cluster.write("db", "m,pod=p" + pod + " f=1 " + pod * 10);
+        }
+
+        assertThat(scans(cluster, "SELECT f FROM m WHERE time >= 100"))
+                .as("one a series")
+                .isEqualTo(2);
+    }
+
+    @Test
     void aSliceHasTheGroupsThatComeFirstInAnyShard() {
         FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
         for (int pod = 0; pod < 60; pod++) {

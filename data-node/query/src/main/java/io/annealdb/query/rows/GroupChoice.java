@@ -98,7 +98,8 @@ public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> sho
                         }
                     };
             for (MeasurementRead read : reads) {
-                SeriesPages pages = new SeriesPages(read, false, shards, sorting);
+                SeriesPages pages =
+                        new SeriesPages(read, SeriesPages.Purpose.LIMITS, shards, sorting);
                 read.sources().forEach(source -> pages.forEachUnbuffered(source, add));
             }
             limits.check(Iterators.size(series.sorted()));

@@ -77,7 +77,7 @@ final class GroupListing {
             SeriesPages pages =
                     new SeriesPages(
                             picked.map(read::among).orElse(read),
-                            limits.slices() && !limits.counts(),
+                            picked.isPresent() ? SeriesPages.Purpose.PICKED : purpose(),
                             shards,
                             context);
             for (SeriesSource source : read.sources()) {
@@ -91,6 +91,13 @@ final class GroupListing {
             keepSlice(groups, limits.start(), GroupListing::heapBytesOfParts);
         }
         return groups;
+    }
+
+    private SeriesPages.Purpose purpose() {
+        if (limits.counts()) {
+            return SeriesPages.Purpose.LIMITS;
+        }
+        return limits.slices() ? SeriesPages.Purpose.SLICE : SeriesPages.Purpose.ROWS;
     }
 
     private void add(MeasurementRead read, SeriesSource source, SeriesPages pages) {

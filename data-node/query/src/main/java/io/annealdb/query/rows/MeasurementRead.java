@@ -16,6 +16,7 @@ import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.Prefetch;
+import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.exec.ScanFilter;
 import io.annealdb.query.exec.ShardSource;
@@ -435,6 +436,15 @@ public final class MeasurementRead {
                 picker == null ? ranking : Optional.empty(),
                 Optional.ofNullable(picker)
                         .map(by -> new ShardContent.Filter(by, rowsMax, ranking)));
+    }
+
+    /** A question about those series alone that have a point in the time that is read. */
+    <A> Question<A> inTime(Question.Names<A> question, List<ShardSource> shards) {
+        long minTime = select.minTime(select.lookback());
+        long maxTime = select.maxTime(select.lookback());
+        return Iterables.all(shards, shard -> shard.isWithin(minTime, maxTime))
+                ? question
+                : new Question.InTime<>(question, minTime, maxTime);
     }
 
     /** What a statement may still read. */

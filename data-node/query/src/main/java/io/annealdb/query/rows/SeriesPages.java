@@ -21,17 +21,35 @@ import java.util.function.Consumer;
  * it is asked page by page. For one thread.
  */
 final class SeriesPages {
+    /** What series are listed for. */
+    enum Purpose {
+        /** Their rows: only those with a point in the time of the read are listed. */
+        ROWS,
+        /** Limits, which count all series of the shards, as InfluxDB's do. */
+        LIMITS,
+        /** The same before a short read of some groups, which checks what is assumed. */
+        SLICE,
+        /**
+         * Of groups that are picked already: a short first page as for a slice, the rest as for
+         * rows.
+         */
+        PICKED
+    }
+
+    /** A plan assumes no more names than that. */
+    private static final long PICKED_BYTES_MAX = 512 << 10;
+
+    private final MeasurementRead read;
+    private final Purpose purpose;
     private final SeriesPredicate where;
     private final OpenShards shards;
     private final QueryContext context;
     private final Map<ShardSource, Page<SeriesKey>> firstPages = new HashMap<>();
 
-    /**
-     * Asks all shards for their first page at once: where series are few, that is all.
-     *
-     * @param ofSlice whether a short read of some groups is to follow, which checks what is assumed
-     */
-    SeriesPages(MeasurementRead read, boolean ofSlice, OpenShards shards, QueryContext context) {
+    /** Asks all shards for their first page at once: where series are few, that is all. */
+    SeriesPages(MeasurementRead read, Purpose purpose, OpenShards shards, QueryContext context) {
+        this.read = read;
+        this.purpose = purpose;
         this.where = read.series();
         this.shards = shards;
         this.context = context;
@@ -39,18 +57,32 @@ final class SeriesPages {
                 Each.map(
                         Each.filter(read.sources(), ShardSource.class::isInstance),
                         ShardSource.class::cast);
+        long bytes = Math.max(1, pageBytes(context) / Math.max(1, stored.size()));
         Question.Series first =
-                question(null, Math.max(1, pageBytes(context) / Math.max(1, stored.size())));
-        if (ofSlice) {
+                question(
+                        null,
+                        purpose == Purpose.PICKED ? Math.min(bytes, PICKED_BYTES_MAX) : bytes);
+        if (purpose == Purpose.SLICE || purpose == Purpose.PICKED) {
+
             shards.firstPages(stored, first, firstPages::put);
         } else if (stored.size() > 1) {
-            shards.ask(stored, first, firstPages::put);
+            shards.ask(stored, asked(first, stored), firstPages::put);
         }
     }
 
     /** While its names are picked, a page takes twice its size. */
     static long pageBytes(QueryContext context) {
         return Math.max(1, context.room().share() / 2);
+    }
+
+    private Question<Page<SeriesKey>> asked(Question.Series question, List<ShardSource> of) {
+        return purpose == Purpose.ROWS || purpose == Purpose.PICKED
+                ? read.inTime(question, of)
+                : question;
+    }
+
+    private Page<SeriesKey> page(ShardSource shard, SeriesKey after) {
+        return shards.ask(shard, asked(question(after, pageBytes(context)), List.of(shard)));
     }
 
     private Question.Series question(SeriesKey after, long bytes) {
@@ -83,11 +115,11 @@ final class SeriesPages {
     private void forEachPaged(ShardSource shard, Consumer<SeriesKey> each) {
         Page<SeriesKey> page = firstPages.remove(shard);
         if (page == null) {
-            page = shards.ask(shard, question(null, pageBytes(context)));
+            page = page(shard, null);
         }
         page.names().forEach(each);
         while (page.more()) {
-            page = shards.ask(shard, question(Iterables.getLast(page.names()), pageBytes(context)));
+            page = page(shard, Iterables.getLast(page.names()));
             page.names().forEach(each);
         }
     }

@@ -89,6 +89,9 @@ final class SeriesExchange {
     private long listed; // series of this node in lists so far
     private long differing; // items of a sketch that the difference in these would have been
 
+    /** Items a series in the last sketch: each further round goes through all series again. */
+    private double sketchedRate;
+
     /**
      * @param exact whether to find out what differs at any price
      */
@@ -132,7 +135,7 @@ final class SeriesExchange {
         long series = seriesIn(cells);
         double rate = listed < RATE_SERIES_MIN ? 0 : (differing + 1.0) / (listed + 1.0);
         double items = Math.max(cells.size(), rate * series);
-        int symbols = (int) (1.4 * items + 3 * Math.sqrt(items)) + 4;
+        int symbols = symbolsFor(items);
         long sketchBytes = (long) symbols * Sketch.SYMBOL_BYTES;
         long listBytes = series * LIST_ENTRY_BYTES;
         long talkBytes = Math.min(sketchBytes, listBytes) + (long) (items / 2 * LEAF_BYTES);
@@ -141,8 +144,12 @@ final class SeriesExchange {
         } else if (sketchBytes > listBytes / 4 * 3) {
             list(cells);
         } else {
-            sketch(cells, symbols, listBytes);
+            sketch(cells, Math.max(symbols, symbolsFor(sketchedRate * series)), listBytes);
         }
+    }
+
+    private static int symbolsFor(double items) {
+        return (int) (1.4 * items + 3 * Math.sqrt(items)) + 4;
     }
 
     private boolean dearerThanValues(long talkBytes, List<CellSeries> cells) {
@@ -234,6 +241,7 @@ final class SeriesExchange {
         while (difference.isEmpty()) {
             long all = (long) theirs.size() + more;
             if (all * Sketch.SYMBOL_BYTES > bytesMax || all > Question.SeriesSymbols.COUNT_MAX) {
+                sketchedRate = 0;
                 list(cells);
                 return;
             }
@@ -249,6 +257,7 @@ final class SeriesExchange {
             difference = SketchDifference.of(items, theirs);
             more = theirs.size() / 2;
         }
+        sketchedRate = (double) difference.get().size() / items.length;
         int at = 0;
         for (CellSeries cell : cells) {
             BitSet unequal = new BitSet();

@@ -28,6 +28,15 @@ final class SliceExchange {
     /** In a window with scattered differences, one cell of so many is summed by slice in vain. */
     private static final int CELLS_PER_PROBE = 8;
 
+    /** So many series of a cell with few values each may have come and gone: a slice has few. */
+    private static final int SHORT_LIVED_SERIES = 1_024;
+
+    /**
+     * Slices must spare half of a cell's values, or of such series this part: it may be most of
+     * them.
+     */
+    private static final int SHORT_LIVED_SHARE = 8;
+
     /**
      * What a window takes to be worth narrowing.
      *
@@ -54,6 +63,7 @@ final class SliceExchange {
     private final int salt;
 
     private int probesLeft;
+    private boolean manySeries; // in the cell that was read as a whole last
     private SliceSet guess = SliceSet.NONE;
 
     /**
@@ -74,7 +84,9 @@ final class SliceExchange {
     Narrowed narrow(Cell cell, long theirValues) throws IOException {
         if (guess.isEmpty()) {
             Narrowed whole = read(cell, SliceSet.ALL);
-            return isDeep(whole.sums, theirValues - sumOf(cell).values()) && probe(cell)
+            manySeries = whole.sums.size() >= SHORT_LIVED_SERIES;
+            return (manySeries || isDeep(whole.sums, theirValues - sumOf(cell).values()))
+                            && probe(cell)
                     ? tryGuess(cell).orElse(whole)
                     : whole;
         }
@@ -132,7 +144,8 @@ final class SliceExchange {
             values[slice] = ours.values() + theirs.get(slice).values();
         }
         SliceSet wider = sumIn(occupied, values) < sumIn(differing, values) ? occupied : differing;
-        if (2 * sumIn(wider, values) > sumIn(SliceSet.ALL, values)
+        long all = sumIn(SliceSet.ALL, values);
+        if ((all - sumIn(wider, values)) * (manySeries ? SHORT_LIVED_SHARE : 2) < all
                 || wider.spanCount() > SPANS_MAX
                 || wider.equals(guess)) {
             return false;

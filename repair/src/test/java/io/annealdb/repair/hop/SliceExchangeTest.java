@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -149,6 +150,31 @@ class SliceExchangeTest {
         assertThat(hop(pair.source(), pair.successor()).pointsSent()).isEqualTo(6_000);
         assertThat(hop(pair.successor(), pair.source()).pointsSent()).isZero();
         assertThat(pair.source().rowsRead()).isLessThan(2 * 945_000 / 20);
+    }
+
+    @Test
+    @Tag("long")
+    void manySeriesWithFewValuesAreSlicedAndTheirSketchesSizedByTheLast() throws IOException {
+        var pair =
+                new RegularReplica.Collector(200_000, 128, false)
+                        .lacking(PointSet.block(0, 8_000, 10, 11));
+        var successor = new LocalSuccessor(pair.successor(), rows -> {}, () -> {});
+        HopSource source = source(pair.source(), successor, SliceExchange.Thresholds.DEFAULT);
+        List<Integer> firstSymbols = new ArrayList<>();
+        successor.onQuestion =
+                asked -> {
+                    if (asked instanceof Question.InSlices sliced
+                            && sliced.question() instanceof Question.SeriesSymbols symbols) {
+                        firstSymbols.add(symbols.from());
+                    }
+                };
+
+        assertThat(source.run().pointsSent()).isEqualTo(8_000);
+        int batches = Collections.frequency(firstSymbols, 0);
+        assertThat(batches).isGreaterThan(5);
+        assertThat(firstSymbols)
+                .as("the first batch takes a dozen")
+                .hasSizeLessThan(12 + 2 * batches);
     }
 
     @Test

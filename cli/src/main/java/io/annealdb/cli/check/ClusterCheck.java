@@ -5,6 +5,7 @@ import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.image.repair.RepairCodec;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
@@ -28,11 +29,15 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Compares the replicas of shards, changing nothing. While a shard is written to, its owners differ
@@ -41,6 +46,9 @@ import java.util.function.Predicate;
  */
 public final class ClusterCheck {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** In so long a large shard that is in use is likely to be written to. */
+    private static final Duration NEXT_WRITE = Duration.ofSeconds(1);
 
     private final ClusterConnection connection;
     private final ClusterImage image;
@@ -142,28 +150,53 @@ public final class ClusterCheck {
     /** How the copies of each shard compare. */
     public List<ShardCheck> check(List<ShardPlace> places) {
         OwnerRoots roots = roots(places);
+        Set<ShardPlace> moving = new LinkedHashSet<>(largeAndMoving(places, roots));
+        List<ShardPlace> others = Each.filter(places, place -> !moving.contains(place));
+        List<ShardCheck> first =
+                SmallShards.map(others, roots, place -> check(place, roots, pair -> true));
+        moving.addAll(movedSince(different(others, first), roots));
+        Map<ShardId, ShardCheck> checks = new HashMap<>();
+        first.forEach(check -> checks.put(check.shard(), check));
+        standing(List.copyOf(moving)).forEach(check -> checks.put(check.shard(), check));
+        return Each.map(places, place -> checks.get(id(place)));
+    }
 
-        List<ShardCheck> checks =
-                new ArrayList<>(
-                        SmallShards.map(places, roots, place -> check(place, roots, pair -> true)));
-        List<ShardPlace> moving = new ArrayList<>();
-        List<ShardPlace> different = different(places, checks);
-        if (!different.isEmpty()) {
-            OwnerRoots again = roots(different);
-            different.stream()
-                    .filter(place -> !content(again, place).equals(content(roots, place)))
-                    .forEach(moving::add);
+    /** A comparison of these before their two looks would take long, and only serve a listing. */
+    private List<ShardPlace> largeAndMoving(List<ShardPlace> places, OwnerRoots roots) {
+        List<ShardPlace> unequal =
+                Each.filter(
+                        places,
+                        place ->
+                                listPointsMax == 0
+                                        && !SmallShards.isSmall(place, roots)
+                                        && Set.copyOf(content(roots, place).values()).size() > 1);
+        if (!unequal.isEmpty()) {
+            pause(NEXT_WRITE);
         }
-        if (!moving.isEmpty()) {
-            List<StandingDifference> before = look(moving, place -> pair -> true);
-            pause();
-            List<StandingDifference> now =
-                    look(moving, place -> before.get(moving.indexOf(place)).check()::differs);
-            for (int at = 0; at < moving.size(); at++) {
-                checks.set(places.indexOf(moving.get(at)), now.get(at).since(before.get(at)));
-            }
+        return movedSince(unequal, roots);
+    }
+
+    private List<ShardPlace> movedSince(List<ShardPlace> places, OwnerRoots before) {
+        if (places.isEmpty()) {
+            return places;
         }
-        return checks;
+        OwnerRoots now = roots(places);
+        return Each.filter(places, place -> !content(now, place).equals(content(before, place)));
+    }
+
+    private List<ShardCheck> standing(List<ShardPlace> moving) {
+        if (moving.isEmpty()) {
+            return List.of();
+        }
+        List<StandingDifference> before = look(moving, place -> pair -> true);
+        if (before.stream().anyMatch(look -> !look.check().differences().isEmpty())) {
+            pause(WRITE_TIMEOUT);
+        }
+        List<StandingDifference> now =
+                look(moving, place -> before.get(moving.indexOf(place)).check()::differs);
+        return IntStream.range(0, moving.size())
+                .mapToObj(at -> now.get(at).since(before.get(at)))
+                .toList();
     }
 
     /** Without the size of copies, which a flush changes, and the first look at a lost one. */
@@ -279,9 +312,9 @@ public final class ClusterCheck {
                 proto.getEnd());
     }
 
-    private static void pause() {
+    private static void pause(Duration time) {
         try {
-            Thread.sleep(WRITE_TIMEOUT.toMillis());
+            Thread.sleep(time.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

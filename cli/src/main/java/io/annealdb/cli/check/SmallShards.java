@@ -5,9 +5,7 @@ import io.annealdb.image.ShardPlace;
 import io.annealdb.points.Each;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.parallel.ParallelCalls;
-import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.ring.Batching;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +27,7 @@ public final class SmallShards {
         Map<ShardId, R> ofSmall = new ConcurrentHashMap<>();
         try {
             CALLS.forEach(
-                    Each.filter(places, place -> isSmall(roots.of(place.shard().id()).values())),
+                    Each.filter(places, place -> isSmall(place, roots)),
                     place -> {
                         ofSmall.put(place.shard().id(), work.apply(place));
                         return true;
@@ -43,7 +41,8 @@ public final class SmallShards {
                 place -> ofSmall.computeIfAbsent(place.shard().id(), large -> work.apply(place)));
     }
 
-    private static boolean isSmall(Collection<OwnerRoot> copies) {
-        return copies.stream().allMatch(copy -> Batching.isSmall(copy.bytes(), 0));
+    static boolean isSmall(ShardPlace place, OwnerRoots roots) {
+        return roots.of(place.shard().id()).values().stream()
+                .allMatch(copy -> Batching.isSmall(copy.bytes(), 0));
     }
 }

@@ -35,6 +35,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +51,10 @@ class ClusterCheckTest {
                     OwnerProto.newBuilder().setNodeId(1).build(),
                     OwnerProto.newBuilder().setNodeId(2).build());
     private final AtomicInteger comparisons = new AtomicInteger();
+    private final AtomicInteger listings = new AtomicInteger();
     private volatile boolean successorIsAway;
+    private volatile boolean largeAndWritten;
+    private final AtomicInteger writes = new AtomicInteger();
 
     private final class Owner extends DataNodeGrpc.DataNodeImplBase implements Identity {
         private final int id;
@@ -77,9 +81,17 @@ class ClusterCheckTest {
         @Override
         public void roots(RootsRequest request, StreamObserver<RootsReply> out) {
             RootsReply.Builder reply = RootsReply.newBuilder();
-            ByteString root = ByteString.copyFrom(ShardRoot.untold(id).encode());
+            ByteString root =
+                    ByteString.copyFrom(
+                            ShardRoot.untold(largeAndWritten ? writes.incrementAndGet() : id)
+                                    .encode());
             request.getShardIdsList()
-                    .forEach(shard -> reply.addRootsBuilder().setShardId(shard).setRoot(root));
+                    .forEach(
+                            shard ->
+                                    reply.addRootsBuilder()
+                                            .setShardId(shard)
+                                            .setRoot(root)
+                                            .setBytes(largeAndWritten ? 1 << 30 : 0));
             out.onNext(reply.build());
             out.onCompleted();
         }
@@ -87,6 +99,7 @@ class ClusterCheckTest {
         @Override
         public void runHop(HopOrder order, StreamObserver<HopProgress> out) {
             comparisons.incrementAndGet();
+            listings.addAndGet(Long.signum(order.getListPointsMax()));
             HopReport report =
                     HopReport.planned(new Hop(new NodeId(id), new NodeId(order.getTo())))
                             .transitionTo(HopPhase.ABANDONED, "no answer in time");
@@ -122,6 +135,23 @@ class ClusterCheckTest {
     @ValueSource(booleans = {true, false})
     void copiesThatCouldNotBeComparedAreNotEqual(boolean away) throws IOException {
         successorIsAway = away;
+
+        assertThat(check()).hasSize(SHARDS).allMatch(check -> check.unreachable().size() == 2);
+        assertThat(comparisons.get() < 2 * SHARDS)
+                .as("an owner is waited for once")
+                .isEqualTo(away);
+    }
+
+    @Test
+    void largeShardsInUseBeginWithTheLookThatListsPoints() throws IOException {
+        largeAndWritten = true;
+
+        assertThat(check()).hasSize(SHARDS).allMatch(check -> check.unreachable().size() == 2);
+        assertThat(listings).hasValue(2 * SHARDS);
+        assertThat(comparisons).hasValue(2 * SHARDS);
+    }
+
+    private List<ShardCheck> check() throws IOException {
         try (ThreadScheduler threads = new ThreadScheduler("served");
                 WireServer one = serve(1, threads);
                 WireServer two = serve(2, threads);
@@ -133,13 +163,7 @@ class ClusterCheckTest {
                                         new HostPort("127.0.0.1", two.port())))) {
             ClusterImage known = connection.image();
 
-            List<ShardCheck> checks =
-                    ClusterCheck.counting(connection, known).check(known.shardsOf(new NodeId(1)));
-
-            assertThat(checks).hasSize(SHARDS).allMatch(check -> check.unreachable().size() == 2);
-            assertThat(comparisons.get() < 2 * SHARDS)
-                    .as("an owner is waited for once")
-                    .isEqualTo(away);
+            return ClusterCheck.counting(connection, known).check(known.shardsOf(new NodeId(1)));
         }
     }
 }

@@ -37,7 +37,7 @@ public final class FileSubset {
     }
 
     public boolean has(int number) {
-        return number >= lowest && number <= highest && (whole || series.contains(number));
+        return number >= lowest && number <= highest && series.contains(number);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class FileSubset {
                             : cursor.seek(range.from(), range.from().length);
             begun = true;
             while (more && isInRange()) {
-                if (has(cursor.number())) {
+                if (whole || has(cursor.number())) {
                     return true;
                 }
                 more = cursor.next();

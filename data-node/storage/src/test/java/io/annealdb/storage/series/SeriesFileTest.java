@@ -104,6 +104,16 @@ class SeriesFileTest {
         assertThat(walked).isEqualTo(List.copyOf(values.values()));
     }
 
+    /** As in a file that was merged of others, around a smaller one. */
+    @Test
+    void aNumberBetweenThoseOfAFileIsNotInItsSubset() throws IOException {
+        SeriesFile file = write("f.series", Map.of("a", 3, "b", 9));
+
+        FileSubset all = file.subset(file.numbers()).orElseThrow();
+
+        assertThat(List.of(3, 5, 9)).filteredOn(all::has).containsExactly(3, 9);
+    }
+
     /** UTF-16 has characters above U+FFFF before some that are below. */
     @Test
     void valuesAreListedInTheirOrderWhateverTheirCharacters() throws IOException {

@@ -142,8 +142,8 @@ public interface Shard {
     SummedView summedView() throws IOException;
 
     /**
-     * Whether only rows have come since the last digest, so that the next one is quick. Does not
-     * wait.
+     * Whether only rows have come since the last digest, so that the next one is quick. Waits for
+     * no digest.
      */
     boolean isSummed();
 

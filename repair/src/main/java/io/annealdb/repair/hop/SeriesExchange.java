@@ -89,7 +89,10 @@ final class SeriesExchange {
     private long listed; // series of this node in lists so far
     private long differing; // items of a sketch that the difference in these would have been
 
-    /** Items a series in the last sketch: each further round goes through all series again. */
+    /**
+     * Differing items per series in the last sketch. It sizes the next, since each further round
+     * hashes all series again.
+     */
     private double sketchedRate;
 
     /**

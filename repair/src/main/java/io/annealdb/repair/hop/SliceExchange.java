@@ -32,8 +32,8 @@ final class SliceExchange {
     private static final int SHORT_LIVED_SERIES = 1_024;
 
     /**
-     * Slices must spare half of a cell's values, or of such series this part: it may be most of
-     * them.
+     * Slices must spare half of a cell's values. Of short-lived series this part is enough, since
+     * few values may belong to most of the series.
      */
     private static final int SHORT_LIVED_SHARE = 8;
 

@@ -119,16 +119,15 @@ final class CellSeries {
                         && first <= next + skippedMax;
         step = inTurn ? Math.min(4 * step, GridGeometry.BUCKETS) : 1;
         long cellsMax = Math.min(step, AHEAD_VALUES_MAX / Math.max(1, cellValues));
+        long endMax = Math.min(bucket + cellsMax, GridGeometry.BUCKETS);
         int end = bucket + 1;
-        for (;
-                end < Math.min(bucket + cellsMax, GridGeometry.BUCKETS)
-                        && members.isWhole(window, end) == members.isWhole(window, bucket);
-                end++) {
+        while (end < endMax && members.isWhole(window, end) == members.isWhole(window, bucket)) {
             RoaringBitmap more = members.of(window, end, slices);
             if (some.getLongCardinality() + more.getLongCardinality() > AHEAD_MAX) {
                 break;
             }
             some.or(more);
+            end++;
         }
         next = CellReader.cell(window, end - 1) + 1;
         ahead.clear();

@@ -125,9 +125,9 @@ public record Aggregation(
 
     private boolean keepsValues(Aggregate call) {
         return switch (call.function()) {
-            case "median", "distinct", Aggregate.COUNT_DISTINCT -> true;
+            case "median", "mode", "distinct", Aggregate.COUNT_DISTINCT -> true;
             case "percentile" -> !showsPointTime();
-            case "mode" -> call.argument().field() && !call.argument().type().numeric();
+
             default -> false;
         };
     }

@@ -4,7 +4,7 @@ import io.annealdb.points.FieldType;
 import java.util.Iterator;
 import java.util.List;
 
-/** mode() of strings and truth values. */
+/** mode(), by the counts of the different values. */
 final class CommonestPartial extends MetPartial {
     CommonestPartial(FieldType type, boolean ascending) {
         super(type, ascending, true);
@@ -35,7 +35,7 @@ final class CommonestPartial extends MetPartial {
      */
     private MetValue mode(int slot) {
         MetValue best = null;
-        for (Iterator<MetValue> all = values.byValue(slot); all.hasNext(); ) {
+        for (Iterator<MetValue> all = values.modeCandidates(slot); all.hasNext(); ) {
             MetValue next = all.next();
             boolean sooner =
                     best != null

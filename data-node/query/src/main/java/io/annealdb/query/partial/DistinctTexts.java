@@ -36,7 +36,7 @@ public final class DistinctTexts {
         this.spill = context.room().spill();
         this.context = context;
         this.held = new HeldBytes(context::hold);
-        this.runs = new MetRuns(spill, MetValue.BY_VALUE, true);
+        this.runs = new MetRuns(spill, true);
         this.bytesMax = Math.min(spill.bytesInMemory(), context.room().share());
     }
 

@@ -1,15 +1,11 @@
 package io.annealdb.query.partial;
 
-import com.google.common.collect.AbstractIterator;
-import com.google.common.collect.Iterators;
-import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 
@@ -19,7 +15,7 @@ import java.util.List;
  */
 final class MetRuns {
     private final Spill spill;
-    private final Comparator<MetValue> order;
+
     private final boolean ascending;
 
     private List<SpilledBlocks> runs = new ArrayList<>();
@@ -27,9 +23,9 @@ final class MetRuns {
     /**
      * @param ascending the statement's order of time
      */
-    MetRuns(Spill spill, Comparator<MetValue> order, boolean ascending) {
+    MetRuns(Spill spill, boolean ascending) {
         this.spill = spill;
-        this.order = order;
+
         this.ascending = ascending;
     }
 
@@ -37,7 +33,7 @@ final class MetRuns {
         return spill;
     }
 
-    /** Writes down what comes in the order of these runs. */
+    /** Writes down what comes in the order of values. */
     void add(Iterator<MetValue> sorted) {
         runs.add(write(sorted));
     }
@@ -64,21 +60,7 @@ final class MetRuns {
     private Iterator<MetValue> merged(List<SpilledBlocks> some, Iterator<MetValue> others) {
         List<Iterator<MetValue>> all = new ArrayList<>(List.of(others));
         some.forEach(run -> all.add(run.records(MetValue::read)));
-        PeekingIterator<MetValue> merged =
-                Iterators.peekingIterator(Iterators.mergeSorted(all, order));
-        return new AbstractIterator<>() {
-            @Override
-            protected MetValue computeNext() {
-                if (!merged.hasNext()) {
-                    return endOfData();
-                }
-                MetValue next = merged.next();
-                while (merged.hasNext() && order.compare(merged.peek(), next) == 0) {
-                    next = next.and(merged.next(), ascending);
-                }
-                return next;
-            }
-        };
+        return new MetMerge(all, ascending);
     }
 
     /** Writes where they are, for {@link #load}. */

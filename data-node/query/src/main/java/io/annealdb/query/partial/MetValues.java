@@ -1,6 +1,7 @@
 package io.annealdb.query.partial;
 
 import com.google.common.collect.Iterators;
+import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -8,10 +9,12 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -219,20 +222,32 @@ final class MetValues {
     }
 
     private MetRuns writtenOf(int slot, Spill spill) {
-        return written.computeIfAbsent(
-                slot, any -> new MetRuns(spill, MetValue.BY_VALUE, ascending));
+        return written.computeIfAbsent(slot, any -> new MetRuns(spill, ascending));
     }
 
     /** Writes down those of a slot that are in memory. */
     void spill(int slot, Spill spill) {
         if (newest(slot) != NONE) {
-            writtenOf(slot, spill).add(held(slot, MetValue.BY_VALUE));
+            writtenOf(slot, spill).add(heldByValue(slot));
             heapBytes -= heapBytes(slot);
             for (int entry = newest[slot]; entry != NONE; entry = before[entry]) {
                 slots[entry] = NONE; // in the table it stays, as what nothing is equal to
             }
             newest[slot] = NONE;
         }
+    }
+
+    private Iterator<MetValue> heldByValue(int slot) {
+        if (texts != null) {
+            return held(slot, MetValue.BY_VALUE);
+        }
+        long[] sorted = new long[countHeld(slot)];
+        for (int entry = newest(slot), at = 0; entry != NONE; entry = before[entry]) {
+            sorted[at++] = numbers[entry];
+        }
+        Arrays.sort(sorted);
+        return Iterators.transform(
+                Longs.asList(sorted).iterator(), number -> at(table[place(slot, number, null)]));
     }
 
     private Iterator<MetValue> held(int slot, Comparator<MetValue> order) {
@@ -247,12 +262,43 @@ final class MetValues {
 
     /** Each value of a slot once, in their order. */
     Iterator<MetValue> byValue(int slot) {
-        Iterator<MetValue> held = held(slot, MetValue.BY_VALUE);
+        Iterator<MetValue> held = heldByValue(slot);
         MetRuns runs = written.get(slot);
         return runs == null ? held : runs.merged(held);
     }
 
-    /** The same in the order in which they were first met. */
+    /**
+     * The same, perhaps without those that cannot be the mode: values that are rarer than others,
+     * and all but the least where none repeats.
+     */
+    Iterator<MetValue> modeCandidates(int slot) {
+        if (written.containsKey(slot)) {
+            return byValue(slot);
+        }
+        int best = newest(slot);
+        for (int entry = best; entry != NONE; entry = before[entry]) {
+            if (counts[entry] > counts[best]
+                    || counts[entry] == counts[best] && isLess(entry, best)) {
+                best = entry;
+            }
+        }
+        List<MetValue> tied = new ArrayList<>();
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            if (entry == best || counts[entry] == counts[best] && counts[best] > 1) {
+                tied.add(at(entry));
+            }
+        }
+        tied.sort(MetValue.BY_VALUE);
+        return tied.iterator();
+    }
+
+    private boolean isLess(int entry, int other) {
+        return texts == null
+                ? numbers[entry] < numbers[other]
+                : Arrays.compareUnsigned(texts[entry], texts[other]) < 0;
+    }
+
+    /** Each value of a slot once, in the order in which they were first met. */
     Iterator<MetValue> byTime(int slot) {
         MetRuns runs = written.get(slot);
         if (runs == null) {

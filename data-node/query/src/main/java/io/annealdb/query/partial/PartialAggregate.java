@@ -5,7 +5,6 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
-import io.annealdb.query.partial.NumbersPartial.Finish;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.Iterator;
 import java.util.List;
@@ -122,14 +121,10 @@ public interface PartialAggregate {
             case "distinct" -> new DistinctPartial(false, type, ascending);
             case Aggregate.COUNT_DISTINCT -> new DistinctPartial(true, type, ascending);
             case "median" -> new QuantilePartial(call);
-            case "mode" ->
-                    type.numeric()
-                            ? new NumbersPartial(Finish.MODE, type, 0, beside, ascending)
-                            : new CommonestPartial(type, ascending);
+            case "mode" -> new CommonestPartial(type, ascending);
             case "percentile" ->
                     timeShown || !beside.columns().isEmpty()
-                            ? new NumbersPartial(
-                                    Finish.PERCENTILE, type, call.parameter(), beside, ascending)
+                            ? new PercentilePointPartial(type, call.parameter(), beside, ascending)
                             : new QuantilePartial(call);
             case "top", "bottom" -> new ExtremesPartial(call, beside);
             case "sample" -> new SamplePartial((int) call.parameter(), beside);

@@ -1,6 +1,7 @@
 package io.annealdb.query.rows;
 
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.LoserTree;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.annealdb.query.rows;
 
 import com.google.common.collect.Iterators;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.LoserTree;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.annealdb.query.rows;
 
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.query.LoserTree;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpillFolder;
-import io.annealdb.query.partial.NumbersPartial.Finish;
+import io.annealdb.query.partial.SortedPoints.Finish;
 import io.annealdb.query.plan.ColumnRef;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,8 @@ class NumbersOnDiskTest {
         long[] times = random.longs(rows, 0, 1_000).sorted().toArray();
         long[] bits = new long[rows];
         for (int row = 0; row < rows; row++) {
-            long value = random.nextInt(different) - different / 2;
+            long value =
+                    Long.MAX_VALUE * (different % 2) + random.nextInt(different) - different / 2;
             bits[row] = type == FieldType.FLOAT ? Double.doubleToLongBits(value / 7.0) : value;
         }
         SeriesKey series = SeriesKey.ofCanonical("m,h=" + random.nextInt(5));
@@ -50,8 +51,8 @@ class NumbersOnDiskTest {
             double rank = random.nextInt(101);
             boolean ascending = random.nextBoolean();
             PickedRow beside = finish == Finish.PERCENTILE ? HOST : PickedRow.NONE;
-            NumbersPartial memory = new NumbersPartial(finish, type, rank, beside, ascending);
-            NumbersPartial disk = new NumbersPartial(finish, type, rank, beside, ascending);
+            PartialAggregate memory = finish.partial(type, rank, beside, ascending);
+            PartialAggregate disk = finish.partial(type, rank, beside, ascending);
             try (Spill spill = new Spill(new SpillFolder(folder, 0), 2_000, () -> 0)) {
                 for (int part = 0; part < 12; part++) {
                     SeriesColumns run = run(random, type, different);

@@ -3,7 +3,6 @@ package io.annealdb.query.partial;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.query.partial.NumbersPartial.Finish;
 import io.annealdb.query.partial.PartialAggregate.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,17 @@ import java.util.List;
 
 /** Sorts all points by value and time, as InfluxDB does: what quicker ways have to agree with. */
 final class SortedPoints {
+    enum Finish {
+        MODE,
+        PERCENTILE;
+
+        PartialAggregate partial(FieldType type, double rank, PickedRow beside, boolean ascending) {
+            return this == MODE
+                    ? new CommonestPartial(type, ascending)
+                    : new PercentilePointPartial(type, rank, beside, ascending);
+        }
+    }
+
     private record Point(Comparable<Object> value, long time, Object[] beside) {}
 
     private static final Comparator<Point> BY_VALUE =

@@ -10,19 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What needs all numbers of a bucket with their times: mode, and a percentile whose point is shown.
- * It grows with the points, not with the buckets: these are held in arrays, on disk once they are
- * too many, and the one that is wanted is selected instead of sorting all.
+ * A percentile whose point is shown: that needs all numbers of a bucket with their times. It grows
+ * with the points, not with the buckets: these are held in arrays, on disk once they are too many,
+ * and the one that is wanted is selected instead of sorting all.
  */
-final class NumbersPartial implements PartialAggregate {
+final class PercentilePointPartial implements PartialAggregate {
     private static final int AT_ONCE_MIN = 64;
 
-    enum Finish {
-        MODE,
-        PERCENTILE
-    }
-
-    private final Finish finish;
     private final boolean floats;
     private final double rank;
     private final PickedRow beside;
@@ -38,13 +32,11 @@ final class NumbersPartial implements PartialAggregate {
     private int atOnce = Integer.MAX_VALUE;
 
     /**
-     * @param rank of a percentile
      * @param beside reads the other columns of the statement at the point of a percentile
      * @param ascending the order of time in which points of one value are looked at
      */
-    NumbersPartial(
-            Finish finish, FieldType type, double rank, PickedRow beside, boolean ascending) {
-        this.finish = finish;
+    PercentilePointPartial(FieldType type, double rank, PickedRow beside, boolean ascending) {
+
         this.floats = type == FieldType.FLOAT;
         this.rank = rank;
         this.beside = beside;
@@ -54,10 +46,6 @@ final class NumbersPartial implements PartialAggregate {
 
     private long ordered(long bits) {
         return Values.ordered(floats, bits);
-    }
-
-    private long key(long bits) {
-        return finish == Finish.MODE ? Values.orderedByValue(floats, bits) : ordered(bits);
     }
 
     private Object value(long ordered) {
@@ -75,7 +63,7 @@ final class NumbersPartial implements PartialAggregate {
                 if (withBeside && (others == null || !beside.ofTags())) {
                     others = beside.at(run, row);
                 }
-                here.add(key(column.bits()[row]), run.times()[row], others);
+                here.add(ordered(column.bits()[row]), run.times()[row], others);
             }
         }
         valueBytes += here.heapBytes() - before;
@@ -135,7 +123,7 @@ final class NumbersPartial implements PartialAggregate {
 
     @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
-        NumbersPartial others = (NumbersPartial) other;
+        PercentilePointPartial others = (PercentilePointPartial) other;
         if (otherSlot < others.points.size()) {
             HeldPoints theirs = others.points.get(otherSlot);
             HeldPoints here = at(slot);
@@ -152,29 +140,24 @@ final class NumbersPartial implements PartialAggregate {
             return List.of();
         }
         HeldPoints here = points.get(slot);
-        OrderedKeys numbers =
-                new OrderedKeys(
-                        sink ->
-                                here.forEach(
-                                        (some, times, count) -> {
-                                            for (int i = 0; i < count; i++) {
-                                                sink.take(some[i]);
-                                            }
-                                        }),
-                        here.count(),
-                        atOnce);
-        return switch (finish) {
-            case MODE -> Result.of(value(new ModeSearch(here, numbers, atOnce, ascending).mode()));
-            case PERCENTILE -> percentile(here, numbers);
-        };
-    }
 
-    private List<Result> percentile(HeldPoints here, OrderedKeys numbers) {
         long at = QuantilePartial.placeOf(rank, here.count());
         if (at < 0) {
             return List.of();
         }
-        return List.of(result(here, numbers.at(at), at));
+        return List.of(
+                result(
+                        here,
+                        new RankSearch(
+                                        sink ->
+                                                here.forEach(
+                                                        (some, times, count) ->
+                                                                sink.listed(some, count)),
+                                        here.count(),
+                                        at,
+                                        atOnce)
+                                .key(),
+                        at));
     }
 
     /** The point at a place in the order of numbers, and of times where these are equal. */
@@ -187,26 +170,32 @@ final class NumbersPartial implements PartialAggregate {
                     }
                 });
         long equal = here.countOf(number);
-        OrderedKeys theirTimes =
-                new OrderedKeys(
-                        sink ->
-                                here.forEach(
-                                        (some, times, count) -> {
-                                            for (int i = 0; i < count; i++) {
-                                                if (some[i] == number) {
-                                                    sink.take(times[i]);
-                                                }
-                                            }
-                                        }),
-                        equal,
-                        atOnce);
         long place = at - less[0];
-        long time = theirTimes.at(ascending ? place : equal - 1 - place);
+        long time =
+                new RankSearch(
+                                sink -> giveTimes(here, number, sink),
+                                equal,
+                                ascending ? place : equal - 1 - place,
+                                atOnce)
+                        .key();
         Object[] others =
                 withBeside
                         ? here.beside(number, time, place - countSooner(here, number, time))
                         : null;
         return new Result(value(number), time, others);
+    }
+
+    private static void giveTimes(HeldPoints here, long number, RankSearch.Sink sink) {
+        long[] one = new long[1];
+        here.forEach(
+                (some, times, count) -> {
+                    for (int i = 0; i < count; i++) {
+                        if (some[i] == number) {
+                            one[0] = times[i];
+                            sink.listed(one, 1);
+                        }
+                    }
+                });
     }
 
     /** How many points of a number come before those of a time. */

@@ -6,7 +6,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.query.partial.NumbersPartial.Finish;
+import io.annealdb.query.partial.SortedPoints.Finish;
 import io.annealdb.query.plan.ColumnRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class NumbersPartialTest {
+class ModeAndPercentileTest {
     private static final FieldType[] TYPES = {
         FieldType.FLOAT, FieldType.INTEGER, FieldType.STRING, FieldType.BOOLEAN
     };
@@ -57,13 +57,6 @@ class NumbersPartialTest {
                 });
     }
 
-    private static PartialAggregate partial(
-            Finish finish, FieldType type, double rank, PickedRow beside, boolean ascending) {
-        return type.numeric()
-                ? new NumbersPartial(finish, type, rank, beside, ascending)
-                : new CommonestPartial(type, ascending);
-    }
-
     /** {@link SortedPoints} sorts all points by value and time, as InfluxDB does. */
     @Test
     void arraysGiveWhatSortedPointsGive() {
@@ -77,11 +70,11 @@ class NumbersPartialTest {
                             ? Finish.values()[random.nextInt(Finish.values().length)]
                             : Finish.MODE;
             PickedRow beside = finish == Finish.PERCENTILE ? BESIDE : PickedRow.NONE;
-            PartialAggregate arrays = partial(finish, type, rank, beside, ascending);
+            PartialAggregate arrays = finish.partial(type, rank, beside, ascending);
             SortedPoints points = new SortedPoints(finish, type, rank, beside, ascending);
             for (int runs = 1 + random.nextInt(3); runs > 0; runs--) {
                 SeriesColumns run = run(random, type);
-                PartialAggregate otherArrays = partial(finish, type, rank, beside, ascending);
+                PartialAggregate otherArrays = finish.partial(type, rank, beside, ascending);
                 SortedPoints otherPoints = new SortedPoints(finish, type, rank, beside, ascending);
                 boolean merged = random.nextBoolean();
                 (merged ? otherArrays : arrays).add(0, run, 0, 0, run.size());

@@ -1,4 +1,4 @@
-package io.annealdb.query.rows;
+package io.annealdb.query;
 
 import java.util.Arrays;
 
@@ -7,15 +7,15 @@ import java.util.Arrays;
  * of losers (Knuth, The Art of Computer Programming 3, 5.4.1). Of equal keys that of the stream
  * with the lower number comes first, unless {@link Ties} decide.
  */
-class LoserTree {
+public class LoserTree {
     /** The key of a stream that has ended. */
-    static final long END = Long.MAX_VALUE;
+    public static final long END = Long.MAX_VALUE;
 
     private final long[] keys; // by stream
     private final int[] losers; // of the match at each node; the winner of all in front
 
     /** Decides between two streams that stand at the same key, neither at its end. */
-    interface Ties {
+    public interface Ties {
         boolean isBefore(int stream, int other);
     }
 
@@ -29,7 +29,7 @@ class LoserTree {
      * @param first the first key of each stream
      * @param ties null where the numbers of streams decide
      */
-    static LoserTree of(long[] first, Ties ties) {
+    public static LoserTree of(long[] first, Ties ties) {
         LoserTree tree = ties == null ? new LoserTree(first) : new WithTies(first, ties);
         for (int stream = first.length - 1; stream >= 0; stream--) {
             tree.play(stream);
@@ -38,13 +38,13 @@ class LoserTree {
     }
 
     /** The stream whose key is the least; -1 when all have ended. */
-    int winner() {
+    public int winner() {
         int winner = losers[0];
         return winner < 0 || keys[winner] == END ? -1 : winner;
     }
 
     /** The winner goes on to its next key. */
-    void advance(long key) {
+    public void advance(long key) {
         keys[losers[0]] = key;
         play(losers[0]);
     }

@@ -1,4 +1,4 @@
-package io.annealdb.query.rows;
+package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -34,7 +34,7 @@ public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard, boolean s
     }
 
     /** The same of some owners. */
-    static OwnerRoots gather(
+    public static OwnerRoots gather(
             ClusterConnection connection,
             ClusterImage image,
             List<ShardPlace> places,

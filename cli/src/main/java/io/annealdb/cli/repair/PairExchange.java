@@ -13,10 +13,10 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.repair.compare.ReplicaHealth;
-import io.annealdb.repair.coordinator.CoordinatorTimes;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.owner.OwnerRoot;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
 import io.grpc.StatusRuntimeException;
 import java.time.Instant;
@@ -64,7 +64,9 @@ public final class PairExchange {
         requireOwner(place, second);
         ShardId shard = place.shard().id();
         Instant started = clock.instant();
-        OwnerRoots before = summedRoots(place);
+        List<NodeId> pair = List.of(first, second);
+        OwnerRoots before = summedRoots(place, pair);
+        before.requireSummed();
         List<HopReport> hops = new ArrayList<>();
         mode.hops(first, second).forEach(hop -> hops.add(HopReport.planned(hop)));
         String failure = "";
@@ -91,21 +93,22 @@ public final class PairExchange {
                 failure = name(hop.from()) + " does not run the hop: " + words(e);
             }
         }
-        OwnerRoots after = summedRoots(place);
+        OwnerRoots after = OwnerRoots.gather(connection, image, List.of(place));
+        if (after.summing() && !after.of(shard).keySet().containsAll(pair)) {
+            after = summedRoots(place, pair);
+        }
         if (failure.isEmpty()) {
-            tellWhoIsWhole(shard, List.of(first, second), before.of(shard), after.of(shard));
+            tellWhoIsWhole(shard, pair, before.of(shard), after.of(shard));
         }
         return ended(place, started, hops, failure, after.of(shard));
     }
 
-    private OwnerRoots summedRoots(ShardPlace place) {
-        OwnerRoots roots = OwnerRoots.gather(connection, image, List.of(place));
-        for (int calls = 1;
-                roots.summing() && calls < CoordinatorTimes.SUMMING_CALLS_MAX;
-                calls++) {
-            roots = OwnerRoots.gather(connection, image, List.of(place));
-        }
-        roots.requireSummed();
+    private OwnerRoots summedRoots(ShardPlace place, List<NodeId> pair) {
+        OwnerRoots roots;
+        int calls = 0;
+        do {
+            roots = OwnerRoots.gather(connection, image, List.of(place), any -> pair);
+        } while (roots.summing() && ++calls < RootsQuestion.SUMMING_CALLS_MAX);
         return roots;
     }
 

@@ -1,6 +1,7 @@
 package io.annealdb.repair.coordinator;
 
 import io.annealdb.points.NodeId;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.roots.Gathering;
 import java.time.Duration;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ final class AwaitedOwners {
             if (calls == 1) {
                 log.info("waiting for node {} to sum a large copy", node);
             }
-            waits |= calls < CoordinatorTimes.SUMMING_CALLS_MAX;
+            waits |= calls < RootsQuestion.SUMMING_CALLS_MAX;
         }
         return waits;
     }

@@ -23,8 +23,6 @@ public record CoordinatorTimes(
         Duration gatherPause,
         int extraRings,
         Duration awayMax) {
-    /** For the root of a copy that is being summed. Half an hour: its owner holds each for 40 s. */
-    public static final int SUMMING_CALLS_MAX = 45;
 
     public static final CoordinatorTimes DEFAULT =
             new CoordinatorTimes(

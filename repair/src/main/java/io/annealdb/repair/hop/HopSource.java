@@ -22,6 +22,7 @@ import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.Question;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -102,16 +103,41 @@ public final class HopSource {
      * @throws IOException if one of the two nodes could not go on; what was sent stays
      */
     public HopReport run() throws IOException {
+        return run(List.of());
+    }
+
+    /** A large copy, which may be summed for minutes after it has received files or a delete. */
+    @FunctionalInterface
+    public interface Summing {
+        /** Waits for less than the deadline of a call; false once the copy is summed. */
+        boolean continues();
+    }
+
+    /** The same of large copies, whose sums are awaited before they are compared again. */
+    public HopReport run(List<Summing> sums) throws IOException {
         meter.enter(HopPhase.COMPARING);
         try {
             for (int round = 0; !compareAndSend(round >= DELETE_ROUNDS_MAX); round++) {
                 copyFiles();
+                for (Summing sum : sums) {
+                    await(sum);
+                }
             }
         } catch (HopCancelledException e) {
             meter.enter(HopPhase.ABANDONED);
             return meter.report().noted("cancelled");
         }
         return meter.report();
+    }
+
+    /** Each wait counts as a round trip, which shows the coordinator that the hop lives. */
+    private void await(Summing sum) throws HopCancelledException {
+        boolean continues = true;
+        for (int calls = 0; continues && calls < RootsQuestion.SUMMING_CALLS_MAX; calls++) {
+            meter.checkCancelled();
+            continues = sum.continues();
+            meter.roundTrip(0, 0);
+        }
     }
 
     /** Whether the hop is over; else the replicas are compared anew, after the planned copies. */

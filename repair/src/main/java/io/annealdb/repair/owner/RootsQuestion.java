@@ -15,6 +15,12 @@ import java.util.List;
  */
 public record RootsQuestion(
         List<Asked> shards, long at, String repairId, boolean withSettledCells) {
+    /** For the root of a copy that is being summed. Half an hour: its owner holds each for 40 s. */
+    public static final int SUMMING_CALLS_MAX = 45;
+
+    /** An R above all stamps, at which no cell is open. */
+    private static final long ABOVE_ALL = Long.MAX_VALUE;
+
     /**
      * One shard.
      *
@@ -46,6 +52,16 @@ public record RootsQuestion(
                 at,
                 "",
                 false);
+    }
+
+    /** For a hop that waits until a copy is summed; an owner takes it for no gathering. */
+    public static RootsQuestion whenSummed(ShardId shard) {
+        return look(List.of(shard), ABOVE_ALL);
+    }
+
+    /** Whether a job, a hop or an operator waits for one shard; not a look in the background. */
+    public boolean isUrgent() {
+        return shards.size() == 1 && (fenced() || at == 0 || at == ABOVE_ALL);
     }
 
     /** Whether each owner sets a fence at R before it answers. */

@@ -79,6 +79,28 @@ class HopSourceTest {
         return values;
     }
 
+    @Test
+    void afterADeleteSumsAreAwaitedWithSignsOfProgress() throws IOException {
+        ModelReplica a = new ModelReplica();
+        ModelReplica b = new ModelReplica();
+        a.store(new Delete(new Stamp(9, 1, 1), new SeriesPredicate.Every(), 0, 9));
+        List<HopReport> reports = new ArrayList<>();
+        List<Integer> tripsAtWait = new ArrayList<>();
+        HopSource.Summing slow =
+                () -> {
+                    assertThat(b.allDeletes()).hasSize(1);
+                    tripsAtWait.add(reports.get(reports.size() - 1).roundTrips());
+                    return tripsAtWait.size() < 3;
+                };
+
+        HopReport report =
+                new HopSource(HOP, a, LocalSuccessor.of(b), Throttle.NONE, CLOCK, reports::add)
+                        .run(List.of(slow));
+
+        assertThat(tripsAtWait).hasSize(3).doesNotHaveDuplicates();
+        assertThat(report.phase().finished()).isTrue();
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void afterOneHopTheSuccessorHoldsAllOfTheSource(long seed) throws IOException {

@@ -180,6 +180,11 @@ public interface Peer extends ShardReads {
         return CompletableFuture.completedFuture(true);
     }
 
+    /** Has a large copy over there summed, and waits a while; whether that is still under way. */
+    default boolean isSumming(ShardId shard) {
+        return false;
+    }
+
     /** One round trip of a comparison. */
     byte[] ask(String repairId, ShardId shard, byte[] question) throws IOException;
 

@@ -147,7 +147,8 @@ public final class RepairCalls implements Closeable {
                 summing.unfinished(
                         question.shards().stream()
                                 .flatMap(asked -> engine.shard(asked.shard()).stream())
-                                .toList());
+                                .toList(),
+                        question.isUrgent());
         return new RootsQuestion(
                 Each.filter(question.shards(), asked -> !late.contains(asked.shard())),
                 question.at(),
@@ -195,7 +196,8 @@ public final class RepairCalls implements Closeable {
         try {
             requireAsGathered(own, order);
             HopReport report =
-                    source(own, order, admission.watched(progress, order.repairId(), own)).run();
+                    source(own, order, admission.watched(progress, order.repairId(), own))
+                            .run(sumsAwaited(own, order));
             if (report.phase().finished() && own.losses() != losses) {
                 throw Gatherings.lostMeanwhile(own);
             }
@@ -210,6 +212,15 @@ public final class RepairCalls implements Closeable {
             failures.mark();
             throw e;
         }
+    }
+
+    private List<HopSource.Summing> sumsAwaited(Shard own, HopTask order) {
+        if (own.bytes() < SummingQueue.LARGE_BYTES) {
+            return List.of();
+        }
+        return List.of(
+                () -> !summing.unfinished(List.of(own), true).isEmpty(),
+                () -> peers.peer(order.hop().to()).isSumming(order.shard()));
     }
 
     /** A coordinator takes the successor for filled by what it has gathered of the source. */

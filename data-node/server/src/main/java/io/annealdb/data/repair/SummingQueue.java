@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sums large copies one at a time in the background, the newest first. After a wide delete that
  * takes minutes for each, and a question about many roots leaves out those that are not done: else
- * its deadline would pass, and none of this node's shards would be compared. A copy that is asked
- * about alone holds up no other answer, so it goes first, and each such question waits anew. A
- * shard has one entry at most. For any thread.
+ * its deadline would pass, and none of this node's shards would be compared. A copy that a repair
+ * waits for goes first, and each such question waits anew. A shard has one entry at most. For any
+ * thread.
  */
 final class SummingQueue {
     /** Reading all of a smaller copy takes a second or two. */
@@ -62,11 +62,11 @@ final class SummingQueue {
     }
 
     /** Has some copies summed, waits a while, and returns those that are not done. */
-    Set<ShardId> unfinished(List<Shard> shards) {
+    Set<ShardId> unfinished(List<Shard> shards, boolean urgent) {
         Set<ShardId> unfinished = new HashSet<>();
         List<Shard> slow =
                 Each.filter(shards, shard -> !shard.isSummed() && shard.bytes() >= largeBytes);
-        for (Entry entry : add(slow, shards.size() == 1)) {
+        for (Entry entry : add(slow, urgent)) {
             if (!await(entry)) {
                 unfinished.add(entry.shard.spec().id());
             }
@@ -74,7 +74,7 @@ final class SummingQueue {
         return unfinished;
     }
 
-    private synchronized List<Entry> add(List<Shard> shards, boolean alone) {
+    private synchronized List<Entry> add(List<Shard> shards, boolean urgent) {
         long due = clock.millis() + waitMax.toMillis();
         List<Entry> added = new ArrayList<>();
         for (Shard shard : shards) {
@@ -82,10 +82,10 @@ final class SummingQueue {
                     entries.computeIfAbsent(
                             shard.spec().id(),
                             id -> new Entry(shard, false, due, new CountDownLatch(1)));
-            if (alone) {
+            if (urgent) {
                 entries.put(shard.spec().id(), entry.urgentUntil(entry.dueMillis));
             }
-            added.add(alone ? entry.urgentUntil(due) : entry);
+            added.add(urgent ? entry.urgentUntil(due) : entry);
         }
         startNext();
         return added;

@@ -77,36 +77,36 @@ class SummingQueueTest {
     @Test
     void copiesAreLeftOutUntilTheyAreSummedOneByOneNewestFirst() throws IOException {
         SummingQueue queue = new SummingQueue(tasks::add, time, 0, Duration.ZERO);
-        assertThat(queue.unfinished(shards)).hasSize(3);
+        assertThat(queue.unfinished(shards, false)).hasSize(3);
         tasks.remove().run();
         write(shards.get(2), 2);
-        assertThat(queue.unfinished(shards)).containsOnly(new ShardId(1), new ShardId(2));
+        assertThat(queue.unfinished(shards, false)).containsOnly(new ShardId(1), new ShardId(2));
         assertThat(tasks).hasSize(1);
         tasks.remove().run();
         tasks.remove().run();
-        assertThat(queue.unfinished(shards)).isEmpty();
+        assertThat(queue.unfinished(shards, false)).isEmpty();
 
         shards.get(0).store(new Delete(new Stamp(9, 1, 1), new SeriesPredicate.Every(), 0, 9));
-        assertThat(queue.unfinished(shards)).containsOnly(new ShardId(1));
+        assertThat(queue.unfinished(shards, false)).containsOnly(new ShardId(1));
     }
 
     @Test
-    void aCopyThatIsAskedAboutAloneGoesNext() {
+    void anUrgentCopyGoesNext() {
         SummingQueue queue = new SummingQueue(tasks::add, time, 0, Duration.ZERO);
-        queue.unfinished(shards);
-        assertThat(queue.unfinished(shards.subList(0, 1))).hasSize(1);
+        queue.unfinished(shards, false);
+        assertThat(queue.unfinished(shards.subList(0, 1), true)).hasSize(1);
 
         tasks.remove().run();
         tasks.remove().run();
 
-        assertThat(queue.unfinished(shards)).containsOnly(new ShardId(2));
+        assertThat(queue.unfinished(shards, false)).containsOnly(new ShardId(2));
     }
 
     @Test
     void whatIsSummedInTimeIsAnswered() {
         SummingQueue queue =
                 new SummingQueue(ForkJoinPool.commonPool(), time, 0, SummingQueue.WAIT_MAX);
-        assertThat(queue.unfinished(shards)).isEmpty();
+        assertThat(queue.unfinished(shards, false)).isEmpty();
         assertThat(shards).allMatch(Shard::isSummed);
     }
 
@@ -114,7 +114,7 @@ class SummingQueueTest {
     void smallCopiesAreNeverLeftOut() {
         assertThat(
                         new SummingQueue(tasks::add, time, SummingQueue.LARGE_BYTES, Duration.ZERO)
-                                .unfinished(shards))
+                                .unfinished(shards, false))
                 .isEmpty();
         assertThat(tasks).isEmpty();
     }

@@ -7,6 +7,7 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.ShardFilesHead;
 import io.annealdb.proto.ShardFilesPart;
 import io.annealdb.proto.ShardFilesRequest;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles;
 import java.io.Closeable;
 import java.util.Iterator;
@@ -61,21 +62,31 @@ final class FilesOfShards implements Iterator<byte[]>, Closeable {
         }
     }
 
+    /** Empty while a large copy is being summed: a backup gives up on a node that is silent. */
+    private Optional<ShardRoot> root(ShardId shard) {
+        return node.answerable(RootsQuestion.whenSummed(shard)).shards().isEmpty()
+                ? Optional.empty()
+                : Optional.of(node.rootOfWhole(shard));
+    }
+
     /** What is written while the files are pinned leaves them without a root. */
     private void begin(ShardFilesRequest next, ShardFilesPart.Builder out) {
         ShardId shard = new ShardId(next.getShardId());
-        ShardRoot before = node.rootOfWhole(shard);
+        Optional<ShardRoot> before = root(shard);
         byte[] known = next.getKnownRoot().toByteArray();
         if (known.length > 0
-                && ShardRoot.decode(known, 0, known.length).content().equals(before.content())) {
+                && before.isPresent()
+                && ShardRoot.decode(known, 0, known.length)
+                        .content()
+                        .equals(before.get().content())) {
             out.setSame(true);
             return;
         }
         PinnedFiles pinned = node.files(shard);
         sending = Optional.of(new Sending(next.getShardId(), pinned, new FileRuns(pinned, next)));
         ShardFilesHead.Builder head = sending.get().files.head();
-        if (before.equals(node.rootOfWhole(shard))) {
-            head.setRoot(UnsafeByteOperations.unsafeWrap(before.encode()));
+        if (before.isPresent() && before.equals(root(shard))) {
+            head.setRoot(UnsafeByteOperations.unsafeWrap(before.get().encode()));
         }
         out.setHead(head);
     }

@@ -20,6 +20,7 @@ import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.data.peer.shortcall.ShortCalls;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.repair.OrderCodec;
+import io.annealdb.image.repair.RootsCodec;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
@@ -33,6 +34,7 @@ import io.annealdb.proto.KillQueryRequest;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.proto.NodeStatusRequest;
 import io.annealdb.proto.RepairQuestion;
+import io.annealdb.proto.RootsRequest;
 import io.annealdb.proto.RunningQueriesRequest;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.ShortCallsReply;
@@ -46,6 +48,7 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.wire.Channels;
 import io.grpc.Channel;
@@ -376,6 +379,12 @@ final class GrpcPeer implements Peer {
                         .setQuestion(UnsafeByteOperations.unsafeWrap(question))
                         .build();
         return blocking(REPAIR_CALL_MAX, stub -> stub.ask(request)).getAnswer().toByteArray();
+    }
+
+    @Override
+    public boolean isSumming(ShardId shard) {
+        RootsRequest request = RootsCodec.encode(RootsQuestion.whenSummed(shard));
+        return blocking(REPAIR_CALL_MAX, stub -> stub.roots(request)).getRootsCount() == 0;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.proto.ShardFilesHead;
 import io.annealdb.proto.ShardFilesPart;
 import io.annealdb.proto.ShardFilesRequest;
+import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.testing.Fixture;
 import java.io.IOException;
@@ -26,6 +27,7 @@ class FilesOfShardsTest {
 
     private Fixture one;
     private Fixture other;
+    private boolean summing;
     private Runnable whilePinned = () -> {};
 
     @BeforeEach
@@ -46,6 +48,9 @@ class FilesOfShardsTest {
                         NodeCalls.class.getClassLoader(),
                         new Class<?>[] {NodeCalls.class},
                         (proxy, method, arguments) -> {
+                            if (method.getName().equals("answerable")) {
+                                return summing ? RootsQuestion.plain(List.of()) : arguments[0];
+                            }
                             if (((ShardId) arguments[0]).value() == LOST) {
                                 throw new RefusedException("shard 2 is missing");
                             }
@@ -119,6 +124,15 @@ class FilesOfShardsTest {
         ShardFilesHead head = head(one);
         assertThat(head.getRoot().isEmpty()).isTrue();
         assertThat(head.getFilesCount()).isPositive();
+    }
+
+    @Test
+    void aShardThatIsBeingSummedGivesItsFilesWithoutARoot() throws IOException {
+        ShardFilesHead last = head(one);
+        summing = true;
+
+        assertThat(told(one, ask(HELD).setKnownRoot(last.getRoot())).get(0).getHead())
+                .isEqualTo(last.toBuilder().clearRoot().build());
     }
 
     @Test

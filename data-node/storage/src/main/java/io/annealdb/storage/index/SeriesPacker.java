@@ -325,28 +325,35 @@ final class SeriesPacker {
      * Writes files anew without series that have long been gone, where these are many.
      *
      * @param some those that may be forgotten
-     * @return false if a file was put off: the disk has no room, or many of its series came back
+     * @return false if a file was put off: the disk has no room, it was merged meanwhile, or many
+     *     of its series came back
      */
-    synchronized boolean forget(RoaringBitmap some) throws IOException {
+    boolean forget(RoaringBitmap some) throws IOException {
         pack();
         boolean all = true;
-        for (SeriesFile file : files()) {
+        for (SeriesFile file :
+                files()) { // the lock is free in between: writers may wait for a pack
             RoaringBitmap dropped = RoaringBitmap.and(some, file.numbers());
-            synchronized (index) {
-                dropped.and(gone.numbers());
-            }
-            long series = file.numbers().getLongCardinality();
-            if (!stopped
-                    && !dropped.isEmpty()
-                    && GONE_SHARE * dropped.getLongCardinality() >= series) {
-                long left = series - dropped.getLongCardinality();
-                all &=
-                        hasRoom(file.bytes() * left / Math.max(1, series))
-                                && rewrite(List.of(file), dropped);
-            }
+            all &= dropped.isEmpty() || forget(file, dropped);
         }
-        merge();
+        synchronized (this) {
+            merge();
+        }
         return all;
+    }
+
+    private synchronized boolean forget(SeriesFile file, RoaringBitmap dropped) throws IOException {
+        synchronized (index) {
+            dropped.and(gone.numbers());
+        }
+        long series = file.numbers().getLongCardinality();
+        if (stopped || GONE_SHARE * dropped.getLongCardinality() < series) {
+            return true;
+        }
+        long left = series - dropped.getLongCardinality();
+        return files().contains(file)
+                && hasRoom(file.bytes() * left / series)
+                && rewrite(List.of(file), dropped);
     }
 
     private boolean hasRoom(long bytes) throws IOException {

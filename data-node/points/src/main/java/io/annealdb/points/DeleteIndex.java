@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -141,9 +142,11 @@ public final class DeleteIndex {
         for (int tag = 0; tag < tags.length; tag++) {
             find(byName.get(new Name(tags[tag], values[tag])), series, from, to, found);
         }
-        return found.isEmpty()
-                ? List.of()
-                : found.stream().sorted().distinct().map(deletes::get).toList();
+        return switch (found.size()) {
+            case 0 -> List.of();
+            case 1 -> List.of(deletes.get(found.get(0)));
+            default -> Each.map(new TreeSet<>(found), deletes::get);
+        };
     }
 
     /**

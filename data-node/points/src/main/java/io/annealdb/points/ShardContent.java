@@ -22,6 +22,11 @@ public interface ShardContent extends NameSource {
         return NameSource.fieldsOf(measurements(predicate, range), range, this::fields);
     }
 
+    /** As {@link #namesBetween}, and perhaps those of other series, where that costs less. */
+    default NameSource namesAround(long minTime, long maxTime) {
+        return namesBetween(minTime, maxTime);
+    }
+
     /** The names of the series that have a visible point in a range of time, both ends included. */
     default NameSource namesBetween(long minTime, long maxTime) {
         return new ScannedNames(

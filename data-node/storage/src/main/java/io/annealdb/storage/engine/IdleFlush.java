@@ -77,6 +77,8 @@ final class IdleFlush {
                 }
                 if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();
+                } else if (!idle) {
+                    shard.upkeep().lookForDropped();
                 }
                 merging = merging || isMerging(shard, paused);
             } catch (IOException | RuntimeException e) {

@@ -238,6 +238,7 @@ public final class LocalEngine implements Engine {
                         scheduler,
                         metrics,
                         store.index(),
+                        store.sweep()::makeDue,
                         new FieldInterner(),
                         journal,
                         syncs,

@@ -88,7 +88,12 @@ final class ShardOwner implements ShardServices.Owner {
 
     @Override
     public RewritePace compactionPace(RewritePace giveUp) {
-        return compactionRate.pace(gate.whileRoomLasts(giveUp));
+        return compactionRate.pace(whileRoomLasts(giveUp));
+    }
+
+    @Override
+    public RewritePace whileRoomLasts(RewritePace pace) {
+        return gate.whileRoomLasts(pace);
     }
 
     @Override

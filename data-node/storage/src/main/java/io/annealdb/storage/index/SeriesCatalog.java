@@ -92,6 +92,11 @@ final class SeriesCatalog {
 
     /** The same of some series alone. */
     RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
+        return withoutGone(selectHeld(predicate, among));
+    }
+
+    /** The same with those that are gone. */
+    RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
                 set -> {
@@ -99,7 +104,7 @@ final class SeriesCatalog {
                         found.or(new Selection(set, matches).of(predicate, among));
                     }
                 });
-        return withoutGone(found);
+        return found;
     }
 
     private RoaringBitmap withoutGone(RoaringBitmap found) {

@@ -493,6 +493,11 @@ public final class SeriesIndex implements Closeable {
         return catalog.select(predicate, among);
     }
 
+    /** The same with those that are gone: deletes apply to them in files that are still read. */
+    public RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
+        return catalog.selectHeld(predicate, among);
+    }
+
     /** Whether some series have left the memory. */
     public synchronized boolean hasFiles() {
         return !numbers.files().isEmpty();

@@ -14,7 +14,9 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SettledCells;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.StorageLimits;
@@ -37,6 +39,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Series go with the last shard that holds them, and are never taken for one another. */
 class SeriesSweepTest {
@@ -132,6 +135,37 @@ class SeriesSweepTest {
         engine.sweepSeriesIfDue();
 
         assertThat(engine.seriesCounts()).containsEntry(DATABASE, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void manyDroppedSeriesGoBeforeTheirDeleteHasSettled(boolean inFile) throws IOException {
+        LocalEngine engine = open(new SimulatedDirectory(new Random(1)), 0);
+        Shard shard = engine.openOrCreate(TestEngine.spec(1));
+        store(shard, IntStream.range(0, 1_500).mapToObj(SeriesSweepTest::pod).toList());
+        if (inFile) {
+            shard.flush();
+        }
+        shard.store(new Delete(new Stamp(hlc++, 1, 1), new SeriesPredicate.Every(), 0, 999));
+        store(shard, List.of(pod(1)));
+
+        try (ShardView earlier = shard.view()) {
+            shard.flush();
+            TestEngine.opened(shard).upkeep().lookForDropped();
+            scheduler.runAll();
+            engine.sweepSeriesIfDue();
+
+            assertThat(engine.seriesCounts()).containsEntry(DATABASE, 1);
+            assertThat(
+                            IntStream.range(0, GridGeometry.BUCKETS)
+                                    .mapToLong(
+                                            bucket ->
+                                                    earlier.seriesSums(0, bucket, SliceSet.ALL)
+                                                            .values())
+                                    .sum())
+                    .as("deletes apply to series that are gone")
+                    .isOne();
+        }
     }
 
     /** Which series are gone is not on disk. */

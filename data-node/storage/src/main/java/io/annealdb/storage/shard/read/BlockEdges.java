@@ -89,7 +89,8 @@ final class BlockEdges {
             Candidate series, ScanLanes lanes, Snapshot.Part part, long time) {
         CacheRuns rows =
                 CacheRuns.gather(part.cache(), part.held(series.id()), part.mark(), time, time);
-        if (rows.rows() != 1 || !snapshot.deletesFor(series.key(), time, time).isEmpty()) {
+        if (rows.rows() != 1
+                || !snapshot.deletesFor(series.key(), series.id(), time, time).isEmpty()) {
             return null;
         }
         Feed feed = columns.of(lanes.lanes, rows.shape(0));
@@ -158,7 +159,8 @@ final class BlockEdges {
                 return false;
             }
         }
-        return snapshot.deletesFor(series.key(), file.minTime(block), file.maxTime(block))
+        return snapshot.deletesFor(
+                        series.key(), series.id(), file.minTime(block), file.maxTime(block))
                 .isEmpty();
     }
 

@@ -5,7 +5,6 @@ import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -23,7 +22,7 @@ final class CellMembers {
     private record InTime(
             int window, SliceSet slices, RoaringBitmap series, RoaringBitmap[] buckets) {}
 
-    private final Snapshot snapshot;
+    private final SurvivingSeries surviving;
     private final GridGeometry geometry;
     private final SubcellSet narrowed;
     private final Sorter sorter;
@@ -34,12 +33,12 @@ final class CellMembers {
     private InTime narrow; // the same of a narrowed one
 
     private CellMembers(
-            Snapshot snapshot,
+            SurvivingSeries surviving,
             GridGeometry geometry,
             SubcellSet narrowed,
             Sorter sorter,
             IntFunction<RoaringBitmap[]> ofSubcells) {
-        this.snapshot = snapshot;
+        this.surviving = surviving;
         this.geometry = geometry;
         this.narrowed = narrowed;
         this.sorter = sorter;
@@ -47,12 +46,12 @@ final class CellMembers {
     }
 
     static CellMembers of(
-            Snapshot snapshot,
+            SurvivingSeries surviving,
             GridGeometry geometry,
             SnapshotSubcells subcells,
             SubcellSet narrowed) {
         return new CellMembers(
-                snapshot,
+                surviving,
                 geometry,
                 narrowed,
                 subcells::sortIntoBuckets,
@@ -60,7 +59,7 @@ final class CellMembers {
     }
 
     /** By the hashes of keys. */
-    static CellMembers of(Snapshot snapshot, GridGeometry geometry, SeriesIndex index) {
+    static CellMembers of(SurvivingSeries surviving, GridGeometry geometry, SeriesIndex index) {
         ItemHash hash = new ItemHash(geometry.key());
         Sorter byKey =
                 (series, buckets) ->
@@ -68,7 +67,8 @@ final class CellMembers {
                                 series,
                                 (key, id) ->
                                         buckets[GridGeometry.bucket(hash.series(key))].add(id));
-        return new CellMembers(snapshot, geometry, SubcellSet.ALL, byKey, window -> emptyBuckets());
+        return new CellMembers(
+                surviving, geometry, SubcellSet.ALL, byKey, window -> emptyBuckets());
     }
 
     static RoaringBitmap[] emptyBuckets() {
@@ -89,7 +89,7 @@ final class CellMembers {
 
     private InTime whole(int window, SliceSet slices) {
         if (whole == null || whole.window != window || !whole.slices.equals(slices)) {
-            RoaringBitmap series = inTime(snapshot.ids(), window, slices);
+            RoaringBitmap series = inTime(surviving.ids(), window, slices);
             sorter.sort(RoaringBitmap.andNot(series, sorted), buckets);
             sorted.or(series);
             whole = new InTime(window, slices, series, buckets);
@@ -103,7 +103,13 @@ final class CellMembers {
             RoaringBitmap[] some = known ? narrow.buckets : ofSubcells.apply(window);
             narrow =
                     new InTime(
-                            window, slices, inTime(RoaringBitmap.or(some), window, slices), some);
+                            window,
+                            slices,
+                            inTime(
+                                    RoaringBitmap.and(RoaringBitmap.or(some), surviving.ids()),
+                                    window,
+                                    slices),
+                            some);
         }
         return narrow;
     }
@@ -111,7 +117,7 @@ final class CellMembers {
     private RoaringBitmap inTime(RoaringBitmap series, int window, SliceSet slices) {
         RoaringBitmap found = new RoaringBitmap();
         for (SliceSet.Span span : slices.spans(geometry, window)) {
-            found.or(snapshot.idsBetween(series, span.first(), span.last()));
+            found.or(surviving.snapshot().idsBetween(series, span.first(), span.last()));
         }
         return found;
     }

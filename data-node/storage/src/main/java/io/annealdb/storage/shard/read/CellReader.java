@@ -29,9 +29,10 @@ final class CellReader {
         BitSet buckets = new BitSet();
         cells.stream().forEach(cell -> buckets.set(cell % GridGeometry.BUCKETS));
         DigestGrid read = new DigestGrid();
-        SeriesReader reader = new SeriesReader(snapshot);
+        SurvivingSeries series = SurvivingSeries.of(snapshot, index, seriesIn(snapshot, cells));
+        SeriesReader reader = new SeriesReader(series.snapshot());
         index.forEachKey(
-                seriesIn(snapshot, cells),
+                series.ids(),
                 (key, id) -> {
                     SeriesHash hash = sum.hash().series(key);
                     if (buckets.get(GridGeometry.bucket(hash))) {

@@ -22,7 +22,8 @@ final class ComparedCells {
     private long windows; // a bit for each that the subcells are valid in
     private Optional<SnapshotSubcells> subcells = Optional.empty();
     private SubcellSet narrowed = SubcellSet.ALL;
-    private CellSeries cells; // null until asked for
+    private CellSeries cells; // null until asked for, as the next
+    private SurvivingSeries surviving;
 
     ComparedCells(
             Snapshot snapshot,
@@ -51,10 +52,13 @@ final class ComparedCells {
             cover(ALL_WINDOWS);
         }
         if (cells == null) {
+            if (surviving == null) {
+                surviving = SurvivingSeries.of(snapshot, index, snapshot.ids());
+            }
             CellMembers members =
-                    subcells.map(known -> CellMembers.of(snapshot, geometry, known, narrowed))
-                            .orElseGet(() -> CellMembers.of(snapshot, geometry, index));
-            cells = new CellSeries(snapshot, index, geometry, members);
+                    subcells.map(known -> CellMembers.of(surviving, geometry, known, narrowed))
+                            .orElseGet(() -> CellMembers.of(surviving, geometry, index));
+            cells = new CellSeries(surviving.snapshot(), index, geometry, members);
         }
         return cells;
     }

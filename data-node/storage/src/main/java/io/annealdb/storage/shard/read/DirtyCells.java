@@ -21,6 +21,12 @@ import org.roaringbitmap.RoaringBitmap;
 final class DirtyCells {
     private static final int COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
 
+    /** So many series are in all buckets, and reading their keys would hold up flushes. */
+    private static final int ALL_BUCKETS_MIN = 2_048;
+
+    /** For a smaller part of a file's series, the file may not know in which windows they live. */
+    private static final int WALKED_SHARE = 8;
+
     private final GridGeometry geometry;
     private final SeriesIndex index;
     private final ItemHash hash;
@@ -94,7 +100,29 @@ final class DirtyCells {
             return;
         }
         RoaringBitmap hit = DeletedSeries.in(List.of(file), delete, index);
-        index.forEachKey(hit, (key, id) -> markHidden(file, delete, key, id));
+        long from = Math.max(delete.minTime(), file.summary().minTime());
+        long to = Math.min(delete.maxTime(), file.summary().maxTime());
+        RoaringBitmap few =
+                hit.getCardinality() < Math.max(ALL_BUCKETS_MIN, file.seriesCount() / WALKED_SHARE)
+                        ? hit
+                        : markWindows(file, hit, from, to);
+        index.forEachKey(few, (key, id) -> markHidden(file, delete, key, id));
+    }
+
+    /** Marks the windows that have many of some series, and returns the series of the others. */
+    private RoaringBitmap markWindows(BlockFile file, RoaringBitmap series, long from, long to) {
+        RoaringBitmap few = new RoaringBitmap();
+        for (int window = geometry.window(from); window <= geometry.window(to); window++) {
+            RoaringBitmap here =
+                    file.idsBetween(
+                            series, geometry.windowStart(window), geometry.windowLast(window));
+            if (here.getCardinality() < ALL_BUCKETS_MIN) {
+                few.or(here);
+            } else {
+                cells.set(CellReader.cell(window, 0), CellReader.cell(window + 1, 0));
+            }
+        }
+        return few;
     }
 
     private void markHidden(BlockFile file, Delete delete, SeriesKey key, int id) {

@@ -12,10 +12,12 @@ import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
+import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.List;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * What new deletes take out of a shard's sums: the series that they reach, summed under all
@@ -29,7 +31,7 @@ final class HiddenSums {
     private final GridSum sum;
     private final DigestGrid before = new DigestGrid();
     private final DigestGrid after = new DigestGrid();
-    private final SeriesReader ofFiles;
+
     private final SeriesReader ofCaches;
 
     /**
@@ -40,7 +42,7 @@ final class HiddenSums {
         this.earlier = snapshot.kept().first(counted);
         this.added = new DeleteIndex(snapshot.deletes().subList(counted, snapshot.kept().size()));
         this.sum = new GridSum(geometry);
-        this.ofFiles = new SeriesReader(snapshot);
+
         this.ofCaches = new SeriesReader(snapshot.withoutFiles());
     }
 
@@ -62,9 +64,37 @@ final class HiddenSums {
         return times;
     }
 
-    /** Sums what the files have of a series, as if the caches had nothing. */
-    void addFiles(SeriesKey key, int id) {
-        reach(key).forEach(reach -> add(ofFiles, new Candidate(key, id), List.of(), reach));
+    /** Sums what the files have of some series, as if the caches had nothing. */
+    void addFiles(RoaringBitmap series, SeriesIndex index) {
+        SurvivingSeries shown =
+                SurvivingSeries.of(Snapshot.ofFiles(snapshot.files(), earlier), index, series);
+        RoaringBitmap left = SurvivingSeries.of(snapshot.withoutCaches(), index, shown.ids()).ids();
+        SeriesReader reader = new SeriesReader(shown.snapshot());
+        index.forEachKey(
+                shown.ids(),
+                (key, id) -> {
+                    if (left.contains(id)) {
+                        reach(key)
+                                .forEach(
+                                        reach ->
+                                                add(
+                                                        reader,
+                                                        new Candidate(key, id),
+                                                        List.of(),
+                                                        reach));
+                    } else {
+                        addDropped(reader, key, id);
+                    }
+                });
+    }
+
+    /** Of a series that the new deletes leave nothing of. */
+    private void addDropped(SeriesReader reader, SeriesKey key, int id) {
+        SeriesHash hash = sum.hash().series(key);
+        reader.startAll(key, id, SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE));
+        while (reader.next()) {
+            sum.add(before, hash, reader.rows());
+        }
     }
 
     /** Sums rows of caches, at whose times the files have nothing. */

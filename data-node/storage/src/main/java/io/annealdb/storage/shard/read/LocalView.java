@@ -182,10 +182,20 @@ public final class LocalView extends IndexedNames implements ShardView {
     public NameSource namesBetween(long minTime, long maxTime) {
         SnapshotSeries within = between(minTime, maxTime);
         SeriesInTime inTime = new SeriesInTime(within.snapshot(), index, minTime, maxTime);
+        return namesOf(predicate -> inTime.among(within.select(predicate)));
+    }
+
+    @Override
+    public NameSource namesAround(long minTime, long maxTime) {
+        SnapshotSeries within = between(minTime, maxTime);
+        return namesOf(predicate -> within.around(predicate, minTime, maxTime));
+    }
+
+    private NameSource namesOf(Function<SeriesPredicate, RoaringBitmap> series) {
         return new IndexedNames(index) {
             @Override
             public RoaringBitmap visible(SeriesPredicate predicate) {
-                return inTime.among(within.select(predicate));
+                return series.apply(predicate);
             }
 
             @Override
@@ -326,7 +336,10 @@ public final class LocalView extends IndexedNames implements ShardView {
             return scan;
         }
         return new EdgeSearch(within.snapshot(), scan, earliest)
-                .narrow(series, this::scan, suffices);
+                .narrow(
+                        within.surviving(series, scan.minTime(), scan.maxTime()),
+                        this::scan,
+                        suffices);
     }
 
     @Override

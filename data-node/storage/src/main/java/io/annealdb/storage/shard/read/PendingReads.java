@@ -32,7 +32,7 @@ record PendingReads(BitSet cells, RoaringBitmap deleted, int deletesCounted) {
         long values = 0;
         if (!deleted.isEmpty()) {
             HiddenSums hidden = new HiddenSums(snapshot, deletesCounted, geometry);
-            index.forEachKey(deleted, hidden::addFiles);
+            hidden.addFiles(deleted, index);
             hidden.correct(grid);
             values += Math.max(hidden.valuesRead(), VALUES_A_SEEK * deleted.getLongCardinality());
         }

@@ -106,13 +106,13 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
                 || CacheRuns.count(cache.cache(), held, cache.mark(), minTime, maxTime) > 0;
     }
 
-    /** Reads each of some series. */
+    /** Reads each of some series, unless it is deleted as a whole. */
     RoaringBitmap afterDeletes(RoaringBitmap series) {
         RoaringBitmap found = new RoaringBitmap();
         SeriesReader reader = new SeriesReader(snapshot);
         SeriesReader.Wanted wanted = new SeriesReader.Wanted(minTime, maxTime, true, false);
         index.forEachKey(
-                series,
+                SurvivingSeries.of(snapshot, index, series, minTime, maxTime).ids(),
                 (key, id) -> {
                     reader.startAll(key, id, wanted);
                     if (reader.next()) {

@@ -111,7 +111,7 @@ public final class SeriesReader {
 
     /** Begins a series with all its fields, without what deletes hide. */
     public void startAll(SeriesKey key, int id, Wanted wanted) {
-        startAll(key, id, wanted, snapshot.deletesFor(key, wanted.from(), wanted.to()));
+        startAll(key, id, wanted, snapshot.deletesFor(key, id, wanted.from(), wanted.to()));
     }
 
     public void startAll(SeriesKey key, int id, Wanted wanted, List<Delete> deletes) {
@@ -145,7 +145,7 @@ public final class SeriesReader {
             int id,
             Wanted wanted,
             SeriesMerge.Shortcut shortcut) {
-        List<Delete> deletes = snapshot.deletesFor(key, wanted.from(), wanted.to());
+        List<Delete> deletes = snapshot.deletesFor(key, id, wanted.from(), wanted.to());
         start(lanes, id, cached(id, wanted), deletes, wanted, shortcut);
     }
 
@@ -173,7 +173,7 @@ public final class SeriesReader {
                 || holder.index().minTime(only) < wanted.from()
                 || holder.index().maxTime(only) > wanted.to()
                 || mayBeCached(id, wanted)
-                || !snapshot.deletesFor(key, wanted.from(), wanted.to()).isEmpty()) {
+                || !snapshot.deletesFor(key, id, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
         Feed fed = columns.of(lanes, holder.index().shape(only));

@@ -17,7 +17,10 @@ final class SnapshotSeries {
     /** Fewer are read without asking whether their time is that of the scan. */
     static final int PRUNED_MIN = 2_048;
 
-    private final Snapshot snapshot;
+    /** Selecting the series of a delete costs as much as trying all deletes on so many. */
+    private static final int SERIES_PER_DELETE = 512;
+
+    private Snapshot snapshot; // of the same content always
     private final SeriesIndex index;
     private volatile KeysInMemory newestKeys; // null until series are listed by them
     private volatile SeriesListing listing; // null until it is needed
@@ -48,12 +51,36 @@ final class SnapshotSeries {
         return narrow ? index.select(predicate, held()) : index.select(predicate);
     }
 
-    /** Of many series, those that may have a row in a range of time, both ends included. */
+    /** Of many series, those that may have a visible row in a range of time, both ends included. */
     private RoaringBitmap pruned(RoaringBitmap found, long from, long to) {
+        if (found.getCardinality() < PRUNED_MIN) {
+            return found;
+        }
+        boolean allTimes = from <= snapshot.minTime() && snapshot.maxTime() <= to;
+        return surviving(allTimes ? found : snapshot.idsBetween(found, from, to), from, to);
+    }
+
+    /** Those that match and have a visible row in a range of time; among many, others too. */
+    RoaringBitmap around(SeriesPredicate predicate, long from, long to) {
+        RoaringBitmap found = select(predicate);
+        if (found.getCardinality() >= PRUNED_MIN) {
+            found = pruned(RoaringBitmap.and(found, held()), from, to);
+        }
         return found.getCardinality() < PRUNED_MIN
-                        || from <= snapshot.minTime() && snapshot.maxTime() <= to
-                ? found
-                : snapshot.idsBetween(found, from, to);
+                ? new SeriesInTime(snapshot, index, from, to).among(found)
+                : found;
+    }
+
+    /** Without series that are deleted in a range of time, where finding these pays. */
+    RoaringBitmap surviving(RoaringBitmap found, long from, long to) {
+        int deletes = snapshot.kept().size();
+        if (deletes == 0 || found.getCardinality() / SERIES_PER_DELETE < deletes) {
+            return found;
+        }
+        SurvivingSeries surviving =
+                SurvivingSeries.of(snapshot, index, RoaringBitmap.and(found, held()), from, to);
+        snapshot = surviving.snapshot();
+        return surviving.ids();
     }
 
     /** Those of the last call stay: whoever asks for a cost reads these series next. */

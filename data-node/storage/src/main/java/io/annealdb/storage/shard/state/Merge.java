@@ -5,6 +5,9 @@ public enum Merge {
     /** Some, until they are few. */
     SOME,
 
+    /** The same, and each file that has many dropped series. */
+    DROPPED,
+
     /** All, if that is cheap. */
     ALIKE,
 

@@ -8,4 +8,11 @@ public record ShardFile(BlockFile file, Manifest.Entry entry) {
     public ShardFile withDeletesApplied(int deletes) {
         return new ShardFile(file, entry.withDeletesApplied(deletes));
     }
+
+    /** Whether one of the deletes that it was written without may hide something of it. */
+    public boolean isReachedByUnapplied(KeptDeletes deletes) {
+        return deletes.all().stream()
+                .skip(entry.deletesApplied())
+                .anyMatch(file.summary()::isReachedBy);
+    }
 }

@@ -16,13 +16,18 @@ import io.annealdb.storage.metrics.StorageMetrics;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 
-/** What a shard needs of its engine. */
+/**
+ * What a shard needs of its engine.
+ *
+ * @param sweepSoon has the index look for series that no shard holds
+ */
 public record ShardServices(
         Directory root,
         EngineOptions options,
         Scheduler scheduler,
         StorageMetrics metrics,
         SeriesIndex index,
+        Runnable sweepSoon,
         FieldInterner fields,
         Journal journal,
         RecordFile.SyncObserver syncs,
@@ -60,6 +65,9 @@ public record ShardServices(
 
         /** Of a compaction, which asks in between whether it is to be given up. */
         RewritePace compactionPace(RewritePace giveUp);
+
+        /** The same pace, which ends a rewrite once the disk is down to its reserve. */
+        RewritePace whileRoomLasts(RewritePace pace);
 
         /** Has the files of a shard merged when its turn comes, also if it rests by then. */
         void planMerge(ShardState shard, Merge merge);

@@ -9,6 +9,7 @@ import io.annealdb.storage.cache.RowCache;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -16,6 +17,7 @@ import org.roaringbitmap.RoaringBitmap;
  * under the shard's lock, read without it.
  *
  * @param flushing the cache that is on its way into a file; null if there is none
+ * @param undeleted true of numbers of series of which it is known that no delete hides a row
  */
 public record Snapshot(
         List<ShardFile> files,
@@ -23,7 +25,8 @@ public record Snapshot(
         long activeMark,
         RowCache flushing,
         long flushingMark,
-        KeptDeletes kept)
+        KeptDeletes kept,
+        IntPredicate undeleted)
         implements Closeable {
 
     public static Snapshot of(
@@ -35,7 +38,8 @@ public record Snapshot(
                 active.mark(),
                 flushing,
                 flushing == null ? 0 : flushing.mark(),
-                kept);
+                kept,
+                id -> false);
     }
 
     /** Itself, to be closed once more. */
@@ -46,7 +50,7 @@ public record Snapshot(
 
     /** Files alone, which the caller keeps open. */
     public static Snapshot ofFiles(List<ShardFile> files, KeptDeletes deletes) {
-        return new Snapshot(files, new RowCache(), 0, null, 0, deletes);
+        return new Snapshot(files, new RowCache(), 0, null, 0, deletes, id -> false);
     }
 
     /**
@@ -57,9 +61,14 @@ public record Snapshot(
         return ofFiles(files, kept);
     }
 
+    /** The same for a reader who knows series that no delete reaches; not to be closed. */
+    public Snapshot withUndeleted(IntPredicate series) {
+        return new Snapshot(files, active, activeMark, flushing, flushingMark, kept, series);
+    }
+
     /** The same without its files; not to be closed. */
     public Snapshot withoutFiles() {
-        return new Snapshot(List.of(), active, activeMark, flushing, flushingMark, kept);
+        return new Snapshot(List.of(), active, activeMark, flushing, flushingMark, kept, undeleted);
     }
 
     /**
@@ -91,7 +100,7 @@ public record Snapshot(
         }
         return within.size() == files.size()
                 ? this
-                : new Snapshot(within, active, activeMark, flushing, flushingMark, kept);
+                : new Snapshot(within, active, activeMark, flushing, flushingMark, kept, undeleted);
     }
 
     private static boolean overlaps(RowCache cache, Times times) {
@@ -199,6 +208,11 @@ public record Snapshot(
     /** The deletes that may hide something of a series in a stretch of time. */
     public List<Delete> deletesFor(SeriesKey key, long from, long to) {
         return kept.reaching(key, from, to);
+    }
+
+    /** The same of a series whose number is known. */
+    public List<Delete> deletesFor(SeriesKey key, int id, long from, long to) {
+        return undeleted.test(id) ? List.of() : deletesFor(key, from, to);
     }
 
     @Override

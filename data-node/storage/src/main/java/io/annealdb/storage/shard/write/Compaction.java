@@ -6,7 +6,9 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,6 +45,24 @@ final class Compaction {
         }
     }
 
+    /** Rewrites one file that has many {@link DroppedSeries}; false if there is none. */
+    boolean withoutDropped() throws IOException {
+        Optional<ShardFile> chosen;
+        try (Snapshot all = shard.snapshot().withoutCaches()) {
+            chosen =
+                    all.files().stream()
+                            .filter(
+                                    file ->
+                                            DroppedSeries.needsRewrite(
+                                                    file, all.kept(), shard.services().index()))
+                            .min(Comparator.comparingLong(file -> file.file().bytes()));
+        }
+        if (chosen.isPresent()) {
+            merge(List.of(chosen.get()));
+        }
+        return chosen.isPresent();
+    }
+
     /** Merges all files, if {@link MergeChoice#alike} says so. */
     void ofAll() throws IOException {
         List<ShardFile> files = shard.files().files();
@@ -71,7 +91,11 @@ final class Compaction {
         }
         digest.leaving(merged);
         List<ShardFile> gone;
+        boolean sweeps;
         try {
+            sweeps =
+                    merged.kept().size() > 0
+                            && DroppedSeries.wereLeftOut(merged.ids().getCardinality(), added);
             gone = shard.files().change(added, Set.copyOf(inputs), shard::underLock);
         } catch (IOException | RuntimeException e) {
             shard.files().abandon(added);
@@ -79,5 +103,8 @@ final class Compaction {
         }
         shard.files().retire(gone, shard.services().metrics().failures::inc);
         shard.services().metrics().compactions.inc();
+        if (sweeps) {
+            shard.services().sweepSoon().run();
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.shard.read.Candidate;
 import io.annealdb.storage.shard.read.SeriesReader;
+import io.annealdb.storage.shard.read.SurvivingSeries;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -41,6 +42,7 @@ final class FileMerge {
     private final RewritePace pace;
     private final BlockFileWriter writer;
     private final Snapshot inputs;
+    private final RoaringBitmap surviving;
     private final List<BlockFile> files;
     private final SeriesReader reader;
     private final SeriesBlocks blocks;
@@ -62,12 +64,14 @@ final class FileMerge {
             RewritePace pace,
             BlockFileWriter writer) {
         this.services = services;
-        this.inputs = inputs;
+        SurvivingSeries series = SurvivingSeries.of(inputs, services.index(), inputs.ids());
+        this.inputs = series.snapshot();
+        this.surviving = series.ids();
         this.forgotten = forgotten;
         this.pace = pace;
         this.writer = writer;
         this.files = Each.map(inputs.files(), ShardFile::file);
-        this.reader = new SeriesReader(inputs, false);
+        this.reader = new SeriesReader(this.inputs, false);
         this.blocks = new SeriesBlocks(files);
         this.transfer = new BlockTransfer(files, blocks, writer);
         this.paced = writer.bytes();
@@ -115,14 +119,14 @@ final class FileMerge {
     }
 
     private void find(SeriesKey key, int id) {
-        blocks.find(id, inputs.deletesFor(key, Long.MIN_VALUE, Long.MAX_VALUE), hashedAnew);
+        blocks.find(id, inputs.deletesFor(key, id, Long.MIN_VALUE, Long.MAX_VALUE), hashedAnew);
         if (forgotten.mayHave(id)) {
             blocks.markAllChanged();
         }
     }
 
     private void writeAllSeries() throws IOException {
-        RoaringBitmap ids = inputs.ids();
+        RoaringBitmap ids = seriesToVisit();
         long heapBytes = MergeGroups.heapBytes(inputs.files(), services.options());
         services.owner().checkHeap(heapBytes);
         try (SeriesListing all = services.index().listing()) {
@@ -132,6 +136,17 @@ final class FileMerge {
                 services.owner().checkHeap(heapBytes);
             }
         }
+    }
+
+    /** A series that is deleted as a whole is read only to be subtracted from inherited sums. */
+    private RoaringBitmap seriesToVisit() {
+        RoaringBitmap ids = surviving.clone();
+        for (int file = 0; file < files.size(); file++) {
+            if (!hashedAnew.get(file)) {
+                ids.or(files.get(file).ids());
+            }
+        }
+        return ids;
     }
 
     private void write(Candidate series) throws IOException {

@@ -48,6 +48,7 @@ final class Flush {
 
     private void write() throws IOException {
         List<ShardFile> added = new ArrayList<>();
+        boolean sweeps;
         try {
             try (Snapshot snapshot = shard.snapshot()) {
                 for (List<CachedSeries> part :
@@ -56,6 +57,10 @@ final class Flush {
                         from += writeFile(snapshot, part.subList(from, part.size()), added);
                     }
                 }
+                sweeps =
+                        snapshot.kept().size() > 0
+                                && DroppedSeries.wereLeftOut(
+                                        snapshot.flushing().ids().getCardinality(), added);
                 digest.flushed(snapshot, added);
             }
             shard.files()
@@ -69,6 +74,9 @@ final class Flush {
             throw e;
         }
         shard.services().metrics().flushes.inc();
+        if (sweeps) {
+            shard.services().sweepSoon().run();
+        }
         dropSegments();
     }
 

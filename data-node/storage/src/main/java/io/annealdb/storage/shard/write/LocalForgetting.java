@@ -132,7 +132,7 @@ public final class LocalForgetting implements Forgetting {
             return 0;
         }
         ForgottenValues forgotten = new ForgottenValues(named);
-        rewrites.compactFully(forgotten, pace);
+        rewrites.compactFully(forgotten, shard.services().owner().whileRoomLasts(pace));
         return forgotten.points();
     }
 

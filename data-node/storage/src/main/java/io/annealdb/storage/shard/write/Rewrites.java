@@ -42,6 +42,19 @@ public final class Rewrites {
         }
     }
 
+    /** Rewrites the files that have many dropped series, and merges what is flushed in between. */
+    void compactDropped() throws IOException {
+        shard.merging().lock();
+        try {
+            Compaction compaction = new Compaction(shard, digest);
+            do {
+                compact();
+            } while (!shard.isClosed() && compaction.withoutDropped());
+        } finally {
+            shard.merging().unlock();
+        }
+    }
+
     /** Makes the files one if that is cheap, for the sake of reads. */
     void compactAlike() throws IOException {
         shard.merging().lock();

@@ -1,11 +1,14 @@
 package io.annealdb.storage.shard.write;
 
 import io.annealdb.storage.HeapShortException;
+import io.annealdb.storage.shard.state.KeptDeletes;
 import io.annealdb.storage.shard.state.Merge;
 import io.annealdb.storage.shard.state.Rewritten;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardState;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,9 @@ public final class Upkeep {
     private final ShardState shard;
     private final Rewrites rewrites;
     private boolean running;
+
+    /** Under which files were last searched for dropped series; compared by identity. */
+    private volatile Reference<KeptDeletes> searched = new WeakReference<>(null);
 
     /** A shard that could not be merged waits for a change of it, or for {@link #allowRetry}. */
     private boolean refused;
@@ -62,6 +68,17 @@ public final class Upkeep {
 
     public synchronized boolean hasFailed() {
         return refused;
+    }
+
+    /** Called now and then while the shard is written to. */
+    public synchronized void lookForDropped() {
+        KeptDeletes deletes = shard.deleteLog().kept();
+        if (mayPlan()
+                && deletes != searched.get()
+                && shard.files().files().stream()
+                        .anyMatch(file -> DroppedSeries.mayNeedRewrite(file, deletes))) {
+            plan(Merge.DROPPED);
+        }
     }
 
     /** Called now and then while the shard is not written to. */
@@ -148,6 +165,7 @@ public final class Upkeep {
         try {
             switch (merge) {
                 case SOME -> rewrites.compact();
+                case DROPPED -> compactDropped();
                 case ALIKE -> rewrites.compactAlike();
                 case FULL -> compactFullyOrSome();
             }
@@ -167,6 +185,14 @@ public final class Upkeep {
             }
         }
         return Rewritten.between(before, shard.files().files());
+    }
+
+    /**
+     * Once for the same deletes, also where disk or heap have no room: the purge follows anyway.
+     */
+    private void compactDropped() throws IOException {
+        searched = new WeakReference<>(shard.deleteLog().kept());
+        rewrites.compactDropped();
     }
 
     /** Where disk or heap have no room for all files, small ones must not pile up meanwhile. */

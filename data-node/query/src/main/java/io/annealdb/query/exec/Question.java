@@ -11,12 +11,9 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.TagValue;
-import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -26,7 +23,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
 /**
@@ -123,11 +119,20 @@ public sealed interface Question<A> {
      *
      * @param minTime ns, included
      * @param maxTime ns, included
+     * @param approximate whether other series may count too, so that no block has to be read
      */
-    record InTime<A>(Names<A> names, long minTime, long maxTime) implements Question<A> {
+    record InTime<A>(Names<A> names, long minTime, long maxTime, boolean approximate)
+            implements Question<A> {
+        public InTime(Names<A> names, long minTime, long maxTime) {
+            this(names, minTime, maxTime, false);
+        }
+
         @Override
         public A answer(ShardContent copy, Means means) {
-            return names.answer(copy.namesBetween(minTime, maxTime));
+            return names.answer(
+                    approximate
+                            ? copy.namesAround(minTime, maxTime)
+                            : copy.namesBetween(minTime, maxTime));
         }
 
         @Override
@@ -137,7 +142,7 @@ public sealed interface Question<A> {
 
         @Override
         public InTime<A> within(long bytesMax) {
-            return new InTime<>(names.within(bytesMax), minTime, maxTime);
+            return new InTime<>(names.within(bytesMax), minTime, maxTime, approximate);
         }
     }
 
@@ -376,12 +381,6 @@ public sealed interface Question<A> {
         /** Of totals that keep values and are sent: a group goes in one message. */
         private static final long SENT_BYTES_MAX = 32 << 20;
 
-        /** More parts than threads: some take longer than others. */
-        private static final int PARTS_A_THREAD = 4;
-
-        /** Where values are kept, each part may hold all of them. */
-        private static final int VALUE_PARTS_MAX = 4;
-
         public Totals(SeriesPredicate series, Aggregation what) {
             this(series, what, Long.MAX_VALUE, Optional.empty());
         }
@@ -401,30 +400,12 @@ public sealed interface Question<A> {
         @Override
         public GroupTotals answer(ShardContent copy, Means means) {
             if (heldMax == Long.MAX_VALUE) {
-                return answer(copy, means, means.holding);
+                return new TotalsScan(this, means.holding).of(copy, means);
             }
             BoundedHolding bounded = new BoundedHolding(means.holding, heldMax);
-            GroupTotals totals = answer(copy, means, bounded);
+            GroupTotals totals = new TotalsScan(this, bounded).of(copy, means);
             bounded.lift();
             return totals;
-        }
-
-        private GroupTotals answer(ShardContent copy, Means means, Holding holding) {
-            int partsMax =
-                    what.keepsValues()
-                            ? Math.min(means.threads, VALUE_PARTS_MAX)
-                            : PARTS_A_THREAD * means.threads;
-            List<Callable<GroupTotals>> parts = new ArrayList<>();
-            for (ShardContent.Part part : copy.parts(localScan(copy), partsMax)) {
-                parts.add(() -> total(part, holding));
-            }
-            List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers, means.threads);
-            GroupTotals all = new GroupTotals(what, holding);
-            for (GroupTotals some : totals) {
-                holding.accept(0);
-                all.merge(some);
-            }
-            return all;
         }
 
         @Override
@@ -439,25 +420,7 @@ public sealed interface Question<A> {
             return scan(what.times().ascending(), Optional.empty());
         }
 
-        /** Those of them that a shard of this node has to read. */
-        private ShardContent.Scan localScan(ShardContent copy) {
-            RowSink.Edge edge = what.edge();
-            if (edge == RowSink.Edge.NONE) {
-                return scan();
-            }
-            boolean earliest = edge == RowSink.Edge.FIRST;
-            EdgeFilter filter = new EdgeFilter(what);
-            ShardContent.Scan all =
-                    what.filter().hasCondition()
-                            ? scan(
-                                    earliest,
-                                    Optional.of(
-                                            new ShardContent.Filter(filter, 1, Optional.empty())))
-                            : scan();
-            return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
-        }
-
-        private ShardContent.Scan scan(boolean ascending, Optional<ShardContent.Filter> filter) {
+        ShardContent.Scan scan(boolean ascending, Optional<ShardContent.Filter> filter) {
             return new ShardContent.Scan(
                     series,
                     what.fields(),
@@ -478,38 +441,6 @@ public sealed interface Question<A> {
                 holding.accept(0);
                 totals.take(rows.next());
             }
-            return totals;
-        }
-
-        private GroupTotals total(ShardContent.Part part, Holding holding) {
-            if (what.filter().hasCondition()) {
-                return of(part.rows(), holding);
-            }
-            GroupTotals totals = new GroupTotals(what, holding);
-            part.read(
-                    new RowSink() {
-                        @Override
-                        public boolean takes(SeriesSummary summary) {
-                            return totals.takes(summary);
-                        }
-
-                        @Override
-                        public void take(SeriesColumns rows) {
-                            holding.accept(0);
-                            totals.take(rows);
-                        }
-
-                        @Override
-                        public Edge edge() {
-                            return totals.edge();
-                        }
-
-                        @Override
-                        public boolean takesEdge(SeriesColumns row) {
-                            holding.accept(0);
-                            return totals.takesEdge(row);
-                        }
-                    });
             return totals;
         }
 

@@ -438,13 +438,13 @@ public final class MeasurementRead {
                         .map(by -> new ShardContent.Filter(by, rowsMax, ranking)));
     }
 
-    /** A question about those series alone that have a point in the time that is read. */
+    /** A question about the series that may have a point in the time that is read. */
     <A> Question<A> inTime(Question.Names<A> question, List<ShardSource> shards) {
         long minTime = select.minTime(select.lookback());
         long maxTime = select.maxTime(select.lookback());
         return Iterables.all(shards, shard -> shard.isWithin(minTime, maxTime))
                 ? question
-                : new Question.InTime<>(question, minTime, maxTime);
+                : new Question.InTime<>(question, minTime, maxTime, true);
     }
 
     /** What a statement may still read. */

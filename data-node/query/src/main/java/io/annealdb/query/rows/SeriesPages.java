@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 final class SeriesPages {
     /** What series are listed for. */
     enum Purpose {
-        /** Their rows: only those with a point in the time of the read are listed. */
+        /** Their rows: those without a point in the time of the read may be left out. */
         ROWS,
         /** Limits, which count all series of the shards, as InfluxDB's do. */
         LIMITS,

@@ -252,6 +252,7 @@ final class QuestionMessages {
                     out.getInTimeBuilder()
                             .setMinTime(inTime.minTime())
                             .setMaxTime(inTime.maxTime())
+                            .setApproximate(inTime.approximate())
                             .getNamesBuilder());
         } else {
             form(question).encode.accept(question, out);
@@ -265,7 +266,10 @@ final class QuestionMessages {
         if (request.hasInTime()
                 && decode(request.getInTime().getNames()) instanceof Question.Names<?> names) {
             return new Question.InTime<>(
-                    names, request.getInTime().getMinTime(), request.getInTime().getMaxTime());
+                    names,
+                    request.getInTime().getMinTime(),
+                    request.getInTime().getMaxTime(),
+                    request.getInTime().getApproximate());
         }
         for (Form<?, ?> form : FORMS) {
             if (form.sentAs == request.getQuestionCase()) {

@@ -1,0 +1,98 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.points.RowSink;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
+import io.annealdb.points.ShardContent;
+import io.annealdb.points.parallel.SharedWork;
+import io.annealdb.query.Holding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** Computes {@link Question.Totals} from one copy, in parts that several threads share. */
+final class TotalsScan {
+    /** More parts than threads: some take longer than others. */
+    private static final int PARTS_A_THREAD = 4;
+
+    /** Where values are kept, each part may hold all of them. */
+    private static final int VALUE_PARTS_MAX = 4;
+
+    private final Question.Totals question;
+    private final Aggregation what;
+    private final Holding holding;
+
+    TotalsScan(Question.Totals question, Holding holding) {
+        this.question = question;
+        this.what = question.what();
+        this.holding = holding;
+    }
+
+    GroupTotals of(ShardContent copy, Question.Means means) {
+        int partsMax =
+                what.keepsValues()
+                        ? Math.min(means.threads(), VALUE_PARTS_MAX)
+                        : PARTS_A_THREAD * means.threads();
+        List<Callable<GroupTotals>> parts = new ArrayList<>();
+        for (ShardContent.Part part : copy.parts(localScan(copy), partsMax)) {
+            parts.add(() -> total(part));
+        }
+        List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
+        GroupTotals all = new GroupTotals(what, holding);
+        for (GroupTotals some : totals) {
+            holding.accept(0);
+            all.merge(some);
+        }
+        return all;
+    }
+
+    /** The rows that a shard of this node has to read. */
+    private ShardContent.Scan localScan(ShardContent copy) {
+        RowSink.Edge edge = what.edge();
+        if (edge == RowSink.Edge.NONE) {
+            return question.scan();
+        }
+        boolean earliest = edge == RowSink.Edge.FIRST;
+        EdgeFilter filter = new EdgeFilter(what);
+        ShardContent.Scan all =
+                what.filter().hasCondition()
+                        ? question.scan(
+                                earliest,
+                                Optional.of(new ShardContent.Filter(filter, 1, Optional.empty())))
+                        : question.scan();
+        return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
+    }
+
+    private GroupTotals total(ShardContent.Part part) {
+        if (what.filter().hasCondition()) {
+            return question.of(part.rows(), holding);
+        }
+        GroupTotals totals = new GroupTotals(what, holding);
+        part.read(
+                new RowSink() {
+                    @Override
+                    public boolean takes(SeriesSummary summary) {
+                        return totals.takes(summary);
+                    }
+
+                    @Override
+                    public void take(SeriesColumns rows) {
+                        holding.accept(0);
+                        totals.take(rows);
+                    }
+
+                    @Override
+                    public Edge edge() {
+                        return totals.edge();
+                    }
+
+                    @Override
+                    public boolean takesEdge(SeriesColumns row) {
+                        holding.accept(0);
+                        return totals.takesEdge(row);
+                    }
+                });
+        return totals;
+    }
+}

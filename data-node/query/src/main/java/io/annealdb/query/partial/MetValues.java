@@ -171,7 +171,8 @@ final class MetValues {
     private int place(int slot, long number, byte[] text) {
         long mixed = (number ^ slot * 0xC2B2AE3D27D4EB4FL) * 0x9E3779B97F4A7C15L;
         int mask = table.length - 1;
-        int place = (int) (mixed >>> 32) & mask;
+        // The top bits: floats that are whole numbers differ in no low one.
+        int place = (int) (mixed >>> Long.numberOfLeadingZeros(mask));
         while (table[place] != NONE && !isOf(table[place], slot, number, text)) {
             place = place + 1 & mask;
         }

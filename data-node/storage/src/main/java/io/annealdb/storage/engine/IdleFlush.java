@@ -27,6 +27,9 @@ final class IdleFlush {
     /** Longer than agents wait between two batches: they mostly send every ten seconds. */
     static final Duration SHORT_PAUSE = Duration.ofSeconds(15);
 
+    /** Dropped series are searched at one look of so many: deletes may come in a long row. */
+    private static final int LOOKS_PER_SEARCH = 8;
+
     private final Collection<LocalShard> shards;
     private final Duration pause;
     private final Duration coldAfter;
@@ -34,6 +37,7 @@ final class IdleFlush {
     private final InstantSource clock;
     private final StorageMetrics metrics;
     private final long beganMillis;
+    private long looks;
 
     /**
      * @param shards those that are open, as they come and go
@@ -65,6 +69,7 @@ final class IdleFlush {
      */
     void look() {
         boolean merging = false;
+        boolean searches = looks++ % LOOKS_PER_SEARCH == 0;
         for (LocalShard shard : shards) {
             long paused = pausedMillis(shard);
             boolean idle = paused >= pause.toMillis();
@@ -77,7 +82,7 @@ final class IdleFlush {
                 }
                 if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();
-                } else if (!idle) {
+                } else if (!idle && searches) {
                     shard.upkeep().lookForDropped();
                 }
                 merging = merging || isMerging(shard, paused);

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Runs the merges of all shards in the background, two at a time: each may take an eighth of the
- * heap, and one delete makes them due in years of shards at once. Only one may be a full merge,
+ * heap, and one delete makes them due in years of shards at once. Only one may be a long merge,
  * which can take hours, so that a shard that is written to is not kept waiting. The shard with the
  * most files goes first; of equals, the one that has waited longest. A shard has one entry at most,
  * and may rest while it waits. For any thread.
@@ -76,21 +76,21 @@ final class MergeQueue {
 
     /** Empty ends the worker: all that waits has to wait for the merge under way. */
     private synchronized Optional<Turn> take() {
-        boolean full = !running.containsValue(Merge.FULL);
+        boolean mayBeLong = running.values().stream().noneMatch(Merge::isLong);
         Optional<Waiting> next =
                 waiting.values().stream()
                         .filter(each -> !running.containsKey(each.shard()))
-                        .filter(each -> full || each.merges().first() != Merge.FULL)
+                        .filter(each -> mayBeLong || !each.merges().first().isLong())
                         .max(Comparator.comparingInt(Waiting::files));
         if (next.isEmpty()) {
             workers--;
         }
-        return next.map(each -> begin(each, full));
+        return next.map(each -> begin(each, mayBeLong));
     }
 
     /** The widest merge that may run stands for all narrower ones. */
-    private Turn begin(Waiting next, boolean full) {
-        SortedSet<Merge> allowed = full ? next.merges() : next.merges().headSet(Merge.FULL);
+    private Turn begin(Waiting next, boolean mayBeLong) {
+        SortedSet<Merge> allowed = mayBeLong ? next.merges() : next.merges().headSet(Merge.DROPPED);
         Turn turn = new Turn(next.shard(), allowed.last());
         allowed.clear();
         if (next.merges().isEmpty()) {
@@ -102,7 +102,7 @@ final class MergeQueue {
 
     private synchronized void ended(ShardId shard) {
         workers--;
-        if (running.remove(shard) == Merge.FULL) {
+        if (running.remove(shard).isLong()) {
             startWorker(); // the other may have ended for want of work that it could take
         }
         startWorker();

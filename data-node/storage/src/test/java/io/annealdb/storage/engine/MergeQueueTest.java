@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MergeQueueTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -40,10 +42,11 @@ class MergeQueueTest {
         assertThat(merged).hasSize(501).doesNotHaveDuplicates().startsWith("501 SOME");
     }
 
-    @Test
-    void fullMergesLeaveAThreadToTheShardThatIsWrittenTo() {
-        queue.add(new ShardId(1), Merge.FULL, 150);
-        queue.add(new ShardId(2), Merge.FULL, 140);
+    @ParameterizedTest
+    @EnumSource(names = {"DROPPED", "FULL"})
+    void longMergesLeaveAThreadToTheShardThatIsWrittenTo(Merge merge) {
+        queue.add(new ShardId(1), merge, 150);
+        queue.add(new ShardId(2), merge, 140);
         duringMerge =
                 () -> {
                     duringMerge = () -> {};
@@ -53,7 +56,7 @@ class MergeQueueTest {
                     runAll();
                 };
         runAll();
-        assertThat(merged).containsExactly("3 SOME", "1 FULL", "2 FULL", "3 FULL");
+        assertThat(merged).containsExactly("3 SOME", "1 " + merge, "2 " + merge, "3 FULL");
     }
 
     @Test

@@ -24,7 +24,7 @@ final class DirtyCells {
     /** So many series are in all buckets, and reading their keys would hold up flushes. */
     private static final int ALL_BUCKETS_MIN = 2_048;
 
-    /** For a smaller part of a file's series, the file may not know in which windows they live. */
+    /** A smaller part of a file's series may live in few of its windows. */
     private static final int WALKED_SHARE = 8;
 
     private final GridGeometry geometry;
@@ -100,29 +100,15 @@ final class DirtyCells {
             return;
         }
         RoaringBitmap hit = DeletedSeries.in(List.of(file), delete, index);
-        long from = Math.max(delete.minTime(), file.summary().minTime());
-        long to = Math.min(delete.maxTime(), file.summary().maxTime());
-        RoaringBitmap few =
-                hit.getCardinality() < Math.max(ALL_BUCKETS_MIN, file.seriesCount() / WALKED_SHARE)
-                        ? hit
-                        : markWindows(file, hit, from, to);
-        index.forEachKey(few, (key, id) -> markHidden(file, delete, key, id));
-    }
-
-    /** Marks the windows that have many of some series, and returns the series of the others. */
-    private RoaringBitmap markWindows(BlockFile file, RoaringBitmap series, long from, long to) {
-        RoaringBitmap few = new RoaringBitmap();
-        for (int window = geometry.window(from); window <= geometry.window(to); window++) {
-            RoaringBitmap here =
-                    file.idsBetween(
-                            series, geometry.windowStart(window), geometry.windowLast(window));
-            if (here.getCardinality() < ALL_BUCKETS_MIN) {
-                few.or(here);
-            } else {
+        if (hit.getCardinality() < Math.max(ALL_BUCKETS_MIN, file.seriesCount() / WALKED_SHARE)) {
+            index.forEachKey(hit, (key, id) -> markHidden(file, delete, key, id));
+        } else {
+            int first = geometry.window(Math.max(delete.minTime(), file.summary().minTime()));
+            int last = geometry.window(Math.min(delete.maxTime(), file.summary().maxTime()));
+            for (int window = first; window <= last; window++) {
                 cells.set(CellReader.cell(window, 0), CellReader.cell(window + 1, 0));
             }
         }
-        return few;
     }
 
     private void markHidden(BlockFile file, Delete delete, SeriesKey key, int id) {

@@ -17,7 +17,7 @@ final class SnapshotSeries {
     /** Fewer are read without asking whether their time is that of the scan. */
     static final int PRUNED_MIN = 2_048;
 
-    /** Selecting the series of a delete costs as much as trying all deletes on so many. */
+    /** Each scan selects the series of deletes anew, so that must be a small part of its cost. */
     private static final int SERIES_PER_DELETE = 512;
 
     private Snapshot snapshot; // of the same content always

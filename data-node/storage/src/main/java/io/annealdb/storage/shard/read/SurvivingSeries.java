@@ -26,6 +26,11 @@ public record SurvivingSeries(RoaringBitmap ids, Snapshot snapshot) {
     /** Only the longest ranges of deleted time count, since each costs a pass over bitmaps. */
     private static final int RANGES_MAX = 4;
 
+    /** Beyond a few deletes, selecting by one costs more than trying all on so many series. */
+    private static final int SERIES_PER_DELETE = 64;
+
+    private static final int FEW_DELETES = 16;
+
     /** Both ends included. */
     private record Times(long first, long last) {
         Times within(long from, long to) {
@@ -43,8 +48,9 @@ public record SurvivingSeries(RoaringBitmap ids, Snapshot snapshot) {
      */
     public static SurvivingSeries of(
             Snapshot snapshot, SeriesIndex index, RoaringBitmap series, long from, long to) {
-        if (snapshot.deletes().stream()
-                .noneMatch(delete -> delete.minTime() <= to && from <= delete.maxTime())) {
+        if (snapshot.kept().size() > FEW_DELETES + series.getCardinality() / SERIES_PER_DELETE
+                || snapshot.deletes().stream()
+                        .noneMatch(delete -> delete.minTime() <= to && from <= delete.maxTime())) {
             return new SurvivingSeries(series, snapshot);
         }
         RoaringBitmap named = named(snapshot.deletes(), exposed(snapshot, series), index);

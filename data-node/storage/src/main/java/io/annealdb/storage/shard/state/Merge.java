@@ -5,12 +5,16 @@ public enum Merge {
     /** Some, until they are few. */
     SOME,
 
-    /** The same, and each file that has many dropped series. */
-    DROPPED,
-
     /** All, if that is cheap. */
     ALIKE,
+    /** Some, and each file that has many dropped series. */
+    DROPPED,
 
     /** All; settled deletes go. */
-    FULL
+    FULL;
+
+    /** Whether it can take hours. */
+    public boolean isLong() {
+        return compareTo(DROPPED) >= 0;
+    }
 }

@@ -113,7 +113,7 @@ public final class HopSource {
         boolean continues();
     }
 
-    /** The same of large copies, whose sums are awaited before they are compared again. */
+    /** The same, and these sums are awaited before the copies are compared again. */
     public HopReport run(List<Summing> sums) throws IOException {
         meter.enter(HopPhase.COMPARING);
         try {
@@ -130,12 +130,10 @@ public final class HopSource {
         return meter.report();
     }
 
-    /** Each wait counts as a round trip, which shows the coordinator that the hop lives. */
+    /** A full wait counts as a round trip, which shows the coordinator that the hop lives. */
     private void await(Summing sum) throws HopCancelledException {
-        boolean continues = true;
-        for (int calls = 0; continues && calls < RootsQuestion.SUMMING_CALLS_MAX; calls++) {
+        for (int calls = 0; calls < RootsQuestion.SUMMING_CALLS_MAX && sum.continues(); calls++) {
             meter.checkCancelled();
-            continues = sum.continues();
             meter.roundTrip(0, 0);
         }
     }

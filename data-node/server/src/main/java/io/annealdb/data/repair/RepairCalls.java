@@ -215,9 +215,7 @@ public final class RepairCalls implements Closeable {
     }
 
     private List<HopSource.Summing> sumsAwaited(Shard own, HopTask order) {
-        if (own.bytes() < SummingQueue.LARGE_BYTES) {
-            return List.of();
-        }
+
         return List.of(
                 () -> !summing.unfinished(List.of(own), true).isEmpty(),
                 () -> peers.peer(order.hop().to()).isSumming(order.shard()));

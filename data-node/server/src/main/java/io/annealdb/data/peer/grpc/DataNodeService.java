@@ -291,7 +291,8 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
         stream(
                 out,
                 checkpoint -> {
-                    FilesOfShards files = new FilesOfShards(node, request.getShardsList());
+                    FilesOfShards files =
+                            new FilesOfShards(node, request.getShardsList(), checkpoint);
                     return EncodedRuns.of(files, files::close);
                 });
     }

@@ -23,10 +23,15 @@ final class FilesOfShards implements Iterator<byte[]>, Closeable {
     private record Sending(long shard, PinnedFiles pinned, FileRuns files) {}
 
     private final NodeCalls node;
+    private final Runnable checkpoint;
     private final Iterator<ShardFilesRequest> asked;
     private Optional<Sending> sending = Optional.empty();
 
-    FilesOfShards(NodeCalls node, List<ShardFilesRequest> asked) {
+    /**
+     * @param checkpoint shows the caller that the work goes on, and throws if none waits
+     */
+    FilesOfShards(NodeCalls node, List<ShardFilesRequest> asked, Runnable checkpoint) {
+        this.checkpoint = checkpoint;
         this.node = node;
         this.asked = asked.iterator();
     }
@@ -82,8 +87,10 @@ final class FilesOfShards implements Iterator<byte[]>, Closeable {
             out.setSame(true);
             return;
         }
+        checkpoint.run();
         PinnedFiles pinned = node.files(shard);
         sending = Optional.of(new Sending(next.getShardId(), pinned, new FileRuns(pinned, next)));
+        checkpoint.run();
         ShardFilesHead.Builder head = sending.get().files.head();
         if (before.isPresent() && before.equals(root(shard))) {
             head.setRoot(UnsafeByteOperations.unsafeWrap(before.get().encode()));

@@ -73,7 +73,7 @@ class FilesOfShardsTest {
         for (ShardFilesRequest.Builder request : asked) {
             requests.add(request.build());
         }
-        try (FilesOfShards files = new FilesOfShards(node(owner), requests)) {
+        try (FilesOfShards files = new FilesOfShards(node(owner), requests, () -> {})) {
             while (files.hasNext()) {
                 parts.add(ShardFilesPart.parseFrom(files.next()));
             }

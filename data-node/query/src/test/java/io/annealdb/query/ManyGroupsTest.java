@@ -72,6 +72,7 @@ class ManyGroupsTest {
                 "SELECT mean(f) FROM m GROUP BY path SLIMIT 999",
                 "SELECT integral(f), mean(f) FROM m GROUP BY path"
             })
+    @Tag("long")
     void aListLeavesRoomForTotals(String statement) {
         FakeCluster cluster = new FakeCluster(100, 1, 100).create("db");
         for (int path = 0; path < 100; path++) {

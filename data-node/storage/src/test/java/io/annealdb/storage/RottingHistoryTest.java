@@ -41,6 +41,7 @@ class RottingHistoryTest {
 
     @ParameterizedTest
     @MethodSource("fewSeeds")
+    @Tag("long")
     void whatHasRottenIsSaidAndNeverAnswered(long seed) throws IOException {
         new History(seed).run(3);
     }

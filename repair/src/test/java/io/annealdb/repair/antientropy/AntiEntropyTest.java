@@ -43,6 +43,7 @@ class AntiEntropyTest {
     }
 
     @Test
+    @Tag("long")
     void thousandsOfShardsAreGoneThroughLessOftenAndAllLookedAt() throws Exception {
         LongStream.rangeClosed(1, 6_000).forEach(cluster::shard);
         assertThat(work.step()).isEqualTo(Duration.ofSeconds(3));

@@ -195,6 +195,7 @@ class MetadataBytesTest {
     }
 
     @Test
+    @Tag("long")
     void anEmptySuccessorIsSentEverythingAfterTwoRoundTrips() throws IOException {
         HopReport report = hop(MILLION.lacking(PointSet.block(0, SERIES, 0, 1000)));
         assertThat(report.pointsSent()).isEqualTo(SERIES * 1000L);

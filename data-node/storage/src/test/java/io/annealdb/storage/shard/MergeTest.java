@@ -13,6 +13,7 @@ import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What else a shard does while all its files are merged into one. */
@@ -51,6 +52,7 @@ class MergeTest {
     }
 
     @Test
+    @Tag("long")
     void whatIsFlushedMeanwhileIsThereAndSubjectToEveryDelete() throws IOException {
         for (int seed = 0; seed < 40; seed++) {
             filled(

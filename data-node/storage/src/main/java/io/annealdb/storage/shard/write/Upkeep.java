@@ -30,7 +30,7 @@ public final class Upkeep {
     private final Rewrites rewrites;
     private boolean running;
 
-    /** Under which files were last searched for dropped series; compared by identity. */
+    /** The deletes of the last finished search for dropped series; compared by identity. */
     private volatile Reference<KeptDeletes> searched = new WeakReference<>(null);
 
     /** A shard that could not be merged waits for a change of it, or for {@link #allowRetry}. */
@@ -187,12 +187,10 @@ public final class Upkeep {
         return Rewritten.between(before, shard.files().files());
     }
 
-    /**
-     * Once for the same deletes, also where disk or heap have no room: the purge follows anyway.
-     */
     private void compactDropped() throws IOException {
-        searched = new WeakReference<>(shard.deleteLog().kept());
+        KeptDeletes deletes = shard.deleteLog().kept();
         rewrites.compactDropped();
+        searched = new WeakReference<>(deletes);
     }
 
     /** Where disk or heap have no room for all files, small ones must not pile up meanwhile. */

@@ -51,6 +51,7 @@ class AggregatesInShardsTest {
                 "SELECT percentile(f, 90) FROM m WHERE time >= 0 AND time < 300 GROUP BY time(70ns)",
                 "SELECT distinct(s) FROM m GROUP BY z ORDER BY time DESC",
                 "SELECT count(distinct(f)), mode(s), mode(b) FROM m",
+                "SELECT mode(i), mode(f) FROM m WHERE i > 0 GROUP BY z ORDER BY time DESC",
                 "SELECT max(top) FROM (SELECT top(f, 2), i FROM m WHERE i > 0 GROUP BY h)"
             })
     void theAnswerIsThatOfTheRows(String statement) {
@@ -66,7 +67,7 @@ class AggregatesInShardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"top(f, 300)", "percentile(f, 50)", "mode(i)"})
+    @ValueSource(strings = {"top(f, 300)", "percentile(f, 50)", "sample(i, 2)"})
     void whatWouldBeLargeIsComputedFromTheRows(String call) {
         FakeCluster cluster = cluster(2);
         assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");

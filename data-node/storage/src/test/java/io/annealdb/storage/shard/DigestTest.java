@@ -205,7 +205,8 @@ class DigestTest {
         fixture.shard.flush();
         fixture.shard.store(rows.mixed(5));
         assertThat(fixture.shard.root().content().values()).isGreaterThan(4_200);
-        fixture.shard.store(new Delete(rows.nextStamp(), new SeriesPredicate.Every(), 0, 300));
+        fixture.shard.store(
+                new Delete(rows.nextStamp(), new SeriesPredicate.TagIs("host", "h7"), 0, 300));
         String series =
                 fixture.disk.files().stream()
                         .filter(path -> path.endsWith(".series"))

@@ -54,7 +54,7 @@ public record RootsQuestion(
                 false);
     }
 
-    /** For a hop that waits until a copy is summed; an owner takes it for no gathering. */
+    /** For a caller that waits until a copy is summed; it does not count as a job's gathering. */
     public static RootsQuestion whenSummed(ShardId shard) {
         return look(List.of(shard), ABOVE_ALL);
     }

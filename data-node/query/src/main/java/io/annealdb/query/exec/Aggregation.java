@@ -127,7 +127,6 @@ public record Aggregation(
         return switch (call.function()) {
             case "median", "mode", "distinct", Aggregate.COUNT_DISTINCT -> true;
             case "percentile" -> !showsPointTime();
-
             default -> false;
         };
     }

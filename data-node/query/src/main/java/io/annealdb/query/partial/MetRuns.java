@@ -15,7 +15,6 @@ import java.util.List;
  */
 final class MetRuns {
     private final Spill spill;
-
     private final boolean ascending;
 
     private List<SpilledBlocks> runs = new ArrayList<>();
@@ -25,7 +24,6 @@ final class MetRuns {
      */
     MetRuns(Spill spill, boolean ascending) {
         this.spill = spill;
-
         this.ascending = ascending;
     }
 

@@ -36,7 +36,6 @@ final class PercentilePointPartial implements PartialAggregate {
      * @param ascending the order of time in which points of one value are looked at
      */
     PercentilePointPartial(FieldType type, double rank, PickedRow beside, boolean ascending) {
-
         this.floats = type == FieldType.FLOAT;
         this.rank = rank;
         this.beside = beside;
@@ -140,24 +139,13 @@ final class PercentilePointPartial implements PartialAggregate {
             return List.of();
         }
         HeldPoints here = points.get(slot);
-
         long at = QuantilePartial.placeOf(rank, here.count());
         if (at < 0) {
             return List.of();
         }
-        return List.of(
-                result(
-                        here,
-                        new RankSearch(
-                                        sink ->
-                                                here.forEach(
-                                                        (some, times, count) ->
-                                                                sink.listed(some, count)),
-                                        here.count(),
-                                        at,
-                                        atOnce)
-                                .key(),
-                        at));
+        RankSearch.Source numbers =
+                sink -> here.forEach((some, times, count) -> sink.listed(some, count));
+        return List.of(result(here, new RankSearch(numbers, here.count(), at, atOnce).key(), at));
     }
 
     /** The point at a place in the order of numbers, and of times where these are equal. */
@@ -171,13 +159,9 @@ final class PercentilePointPartial implements PartialAggregate {
                 });
         long equal = here.countOf(number);
         long place = at - less[0];
+        long byTime = ascending ? place : equal - 1 - place;
         long time =
-                new RankSearch(
-                                sink -> giveTimes(here, number, sink),
-                                equal,
-                                ascending ? place : equal - 1 - place,
-                                atOnce)
-                        .key();
+                new RankSearch(sink -> giveTimes(here, number, sink), equal, byTime, atOnce).key();
         Object[] others =
                 withBeside
                         ? here.beside(number, time, place - countSooner(here, number, time))

@@ -215,7 +215,6 @@ public final class RepairCalls implements Closeable {
     }
 
     private List<HopSource.Summing> sumsAwaited(Shard own, HopTask order) {
-
         return List.of(
                 () -> !summing.unfinished(List.of(own), true).isEmpty(),
                 () -> peers.peer(order.hop().to()).isSumming(order.shard()));

@@ -27,7 +27,7 @@ final class IdleFlush {
     /** Longer than agents wait between two batches: they mostly send every ten seconds. */
     static final Duration SHORT_PAUSE = Duration.ofSeconds(15);
 
-    /** Dropped series are searched at one look of so many: deletes may come in a long row. */
+    /** Limits the searches for dropped series while deletes keep coming. */
     private static final int LOOKS_PER_SEARCH = 8;
 
     private final Collection<LocalShard> shards;

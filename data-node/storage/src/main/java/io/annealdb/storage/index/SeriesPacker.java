@@ -331,8 +331,8 @@ final class SeriesPacker {
     boolean forget(RoaringBitmap some) throws IOException {
         pack();
         boolean all = true;
-        for (SeriesFile file :
-                files()) { // the lock is free in between: writers may wait for a pack
+        // The lock is released between files, since writers may be waiting for a pack.
+        for (SeriesFile file : files()) {
             RoaringBitmap dropped = RoaringBitmap.and(some, file.numbers());
             all &= dropped.isEmpty() || forget(file, dropped);
         }

@@ -101,15 +101,8 @@ final class CellMembers {
         boolean known = narrow != null && narrow.window == window;
         if (!known || !narrow.slices.equals(slices)) {
             RoaringBitmap[] some = known ? narrow.buckets : ofSubcells.apply(window);
-            narrow =
-                    new InTime(
-                            window,
-                            slices,
-                            inTime(
-                                    RoaringBitmap.and(RoaringBitmap.or(some), surviving.ids()),
-                                    window,
-                                    slices),
-                            some);
+            RoaringBitmap series = RoaringBitmap.and(RoaringBitmap.or(some), surviving.ids());
+            narrow = new InTime(window, slices, inTime(series, window, slices), some);
         }
         return narrow;
     }

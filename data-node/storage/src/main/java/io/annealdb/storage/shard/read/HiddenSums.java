@@ -31,7 +31,6 @@ final class HiddenSums {
     private final GridSum sum;
     private final DigestGrid before = new DigestGrid();
     private final DigestGrid after = new DigestGrid();
-
     private final SeriesReader ofCaches;
 
     /**
@@ -42,7 +41,6 @@ final class HiddenSums {
         this.earlier = snapshot.kept().first(counted);
         this.added = new DeleteIndex(snapshot.deletes().subList(counted, snapshot.kept().size()));
         this.sum = new GridSum(geometry);
-
         this.ofCaches = new SeriesReader(snapshot.withoutFiles());
     }
 
@@ -74,14 +72,9 @@ final class HiddenSums {
                 shown.ids(),
                 (key, id) -> {
                     if (left.contains(id)) {
-                        reach(key)
-                                .forEach(
-                                        reach ->
-                                                add(
-                                                        reader,
-                                                        new Candidate(key, id),
-                                                        List.of(),
-                                                        reach));
+                        for (SeriesReader.Wanted reach : reach(key)) {
+                            add(reader, new Candidate(key, id), List.of(), reach);
+                        }
                     } else {
                         addDropped(reader, key, id);
                     }

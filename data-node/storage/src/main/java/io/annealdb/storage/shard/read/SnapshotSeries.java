@@ -20,7 +20,7 @@ final class SnapshotSeries {
     /** Each scan selects the series of deletes anew, so that must be a small part of its cost. */
     private static final int SERIES_PER_DELETE = 512;
 
-    private Snapshot snapshot; // of the same content always
+    private Snapshot snapshot; // replaced by equal ones that know undeleted series
     private final SeriesIndex index;
     private volatile KeysInMemory newestKeys; // null until series are listed by them
     private volatile SeriesListing listing; // null until it is needed

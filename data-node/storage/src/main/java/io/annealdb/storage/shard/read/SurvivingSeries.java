@@ -16,8 +16,8 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Applies deletes to many series at once, by the postings of their names. After millions were
- * dropped, a read then costs by those that are left: it visits no key of the others, and tries no
- * delete on a series that none can reach.
+ * dropped, a read then pays only for those that are left: it visits no key of the others, and tries
+ * no delete on a series that none can reach.
  *
  * @param ids all series that may have a visible row; those with rows in a cache are among them
  * @param snapshot to read them from; not to be closed
@@ -44,7 +44,8 @@ public record SurvivingSeries(RoaringBitmap ids, Snapshot snapshot) {
 
     /**
      * @param series is not changed
-     * @param from ns, included, as the next: rows of other times do not count
+     * @param from the first time whose rows count, ns
+     * @param to the last
      */
     public static SurvivingSeries of(
             Snapshot snapshot, SeriesIndex index, RoaringBitmap series, long from, long to) {

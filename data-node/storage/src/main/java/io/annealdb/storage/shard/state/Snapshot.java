@@ -17,7 +17,7 @@ import org.roaringbitmap.RoaringBitmap;
  * under the shard's lock, read without it.
  *
  * @param flushing the cache that is on its way into a file; null if there is none
- * @param undeleted true of numbers of series of which it is known that no delete hides a row
+ * @param undeleted by series number; true only if no delete hides any of its rows
  */
 public record Snapshot(
         List<ShardFile> files,

@@ -264,7 +264,7 @@ final class PeerQuestions {
         try {
             reply = peer.blocking(GrpcPeer.NAMES_MAX, stub -> stub.plannedTotals(call.request()));
         } catch (PeerException e) {
-            if (GrpcPeer.isUnknownCall(e)) {
+            if (GrpcPeer.isUnknownCall(e) || GrpcPeer.isRejected(e)) {
                 return false;
             }
             throw e;
@@ -274,7 +274,8 @@ final class PeerQuestions {
     }
 
     /**
-     * @return false if the peer is of an earlier release, which does not know the call
+     * @return false if the peer is of an earlier release, which does not know the call or the
+     *     question
      */
     private <A> boolean askTogether(
             List<ShardId> shards, Question<A> question, Answers<A> answers) {

@@ -28,6 +28,7 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;
 import io.annealdb.query.plan.Times;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
@@ -186,7 +187,7 @@ class PlannedTotalsTest {
     }
 
     /** It knows the question for fields alone. */
-    private static final class Earlier extends DataNodeGrpc.DataNodeImplBase {
+    private static class Earlier extends DataNodeGrpc.DataNodeImplBase {
         @Override
         public void names(NamesRequest request, StreamObserver<NamesReply> out) {
             try {
@@ -198,6 +199,23 @@ class PlannedTotalsTest {
             } catch (RefusedException e) {
                 out.onError(Failures.status(e).asRuntimeException());
             }
+        }
+    }
+
+    @Test
+    void aPeerThatRejectsTheAggregateStaysTheOwnerThatIsRead() throws IOException {
+        Earlier rejecting =
+                new Earlier() {
+                    @Override
+                    public void plannedTotals(
+                            PlannedRequest request, StreamObserver<PlannedReply> out) {
+                        out.onError(Status.INVALID_ARGUMENT.asRuntimeException());
+                    }
+                };
+        try (ServedCalls peer = new ServedCalls(scheduler -> rejecting)) {
+            assertThat(asked(peer))
+                    .containsEntry(1L, Optional.empty())
+                    .containsEntry(2L, Optional.empty());
         }
     }
 

@@ -32,9 +32,9 @@ class NumbersOnDiskTest {
         int rows = random.nextInt(400);
         long[] times = random.longs(rows, 0, 1_000).sorted().toArray();
         long[] bits = new long[rows];
+        long middle = type == FieldType.INTEGER && different % 2 == 1 ? Long.MAX_VALUE : 0;
         for (int row = 0; row < rows; row++) {
-            long value =
-                    Long.MAX_VALUE * (different % 2) + random.nextInt(different) - different / 2;
+            long value = middle + random.nextInt(different) - different / 2;
             bits[row] = type == FieldType.FLOAT ? Double.doubleToLongBits(value / 7.0) : value;
         }
         SeriesKey series = SeriesKey.ofCanonical("m,h=" + random.nextInt(5));

@@ -16,5 +16,10 @@ public record SeriesSummary(
      * @param sum of integers modulo 2^64, of doubles in order of time
      * @param first in order of time
      */
-    public record Column(FieldType type, long min, long max, long sum, long first, long last) {}
+    public record Column(FieldType type, long min, long max, long sum, long first, long last) {
+        /** Whether all rows have one value; the two zeros of floats count as one. */
+        public boolean isConstant() {
+            return type != FieldType.STRING && min == max;
+        }
+    }
 }

@@ -52,9 +52,23 @@ public record Aggregation(
         return new Aggregation(tags, calls, times, columns, rows);
     }
 
-    /** Whether the states of all calls are of one result a bucket, and can take summaries. */
+    /** Whether the states of all calls are of fixed size, with one result a bucket. */
     public boolean portable() {
         return hasOnly(call -> PORTABLE.contains(call.function()));
+    }
+
+    /**
+     * Whether blocks may be taken by their statistics. That rounds a sum of floats differently,
+     * which is not worth it beside a call that needs most rows anyway.
+     */
+    boolean takesSummaries() {
+        return !filter.hasCondition()
+                && (portable()
+                        || hasOnly(
+                                call ->
+                                        mergesInAnyOrder(call)
+                                                || keepsValues(call)
+                                                || isExtremes(call)));
     }
 
     /** Whether nodes of all releases compute it. */

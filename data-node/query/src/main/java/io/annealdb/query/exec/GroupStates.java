@@ -115,9 +115,7 @@ final class GroupStates {
         }
     }
 
-    /**
-     * Takes in a run by what it comes to; false if its rows are needed. Only of portable states.
-     */
+    /** Takes in a run by what it comes to; false if its rows are needed. */
     boolean takes(int group, SeriesSummary run, ColumnReader reader) {
         ReadTimes times = what.times();
         long start = bucket(run.minTime());
@@ -131,7 +129,7 @@ final class GroupStates {
             boolean taken =
                     column == null
                             || column.type() == what.calls().get(call).argument().type()
-                                    && portable(call).accepts(slot, run, column, ownTime);
+                                    && states.get(call).accepts(slot, run, column, ownTime);
             if (!taken) {
                 return false;
             }
@@ -139,7 +137,7 @@ final class GroupStates {
         for (int call = 0; call < states.size(); call++) {
             SeriesSummary.Column column = reader.column(run, call);
             if (column != null) {
-                portable(call).add(slot, run, column);
+                states.get(call).add(slot, run, column);
             }
         }
         return true;

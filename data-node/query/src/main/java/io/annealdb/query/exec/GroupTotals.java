@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 public final class GroupTotals implements RowSink, AutoCloseable {
     private final Aggregation what;
     private final PickedRow beside;
-    private final boolean portable;
+    private final boolean takesSummaries;
     private final boolean closed;
     private final boolean ascending;
     private final Holding holding;
@@ -69,7 +69,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.held = new HeldBytes(holding);
         this.what = what;
         this.beside = beside;
-        this.portable = what.portable();
+        this.takesSummaries = what.takesSummaries();
         this.closed = wanted != null;
         this.ascending = ascending;
         if (closed) {
@@ -99,7 +99,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public boolean takes(SeriesSummary run) {
-        if (what.filter().hasCondition() || !portable) {
+        if (!takesSummaries) {
             return false;
         }
         boolean taken = groups().states().takes(group(run.series()), run, reader());

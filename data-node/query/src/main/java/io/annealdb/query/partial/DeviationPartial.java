@@ -2,7 +2,6 @@ package io.annealdb.query.partial;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import java.util.Arrays;
@@ -60,17 +59,6 @@ final class DeviationPartial implements PortablePartial {
         double lost = (high[slot] - (sum - part)) + (value - part) + low[slot] + rest;
         high[slot] = sum + lost;
         low[slot] = lost - (high[slot] - sum);
-    }
-
-    @Override
-    public boolean accepts(
-            int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
-        return false; // nobody has summed the squares
-    }
-
-    @Override
-    public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
-        throw new IllegalStateException("a summary that was not accepted");
     }
 
     @Override

@@ -88,6 +88,7 @@ public final class DistinctTexts {
     public Iterator<Counted> sorted() {
         mergeEqual();
         return Iterators.transform(
-                runs.merged(entries.iterator()), entry -> new Counted(entry.text(), entry.count()));
+                runs.merged(List.of(entries.iterator())),
+                entry -> new Counted(entry.text(), entry.count()));
     }
 }

@@ -4,13 +4,15 @@ import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
+import io.annealdb.points.Each;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.plan.CallSpec.Aggregate;
-import io.annealdb.query.plan.ColumnRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -95,16 +97,16 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         Column column = run.columns()[columnIndex];
         Point floor = floor(slot);
-        if (floor != null && !anyMayBeat(column, from, to, floor)) {
+        if (floor != null && !anyMayBeat(column, run.times(), from, to, floor)) {
             return;
         }
-        List<String> tags =
-                call.per().stream().map(ColumnRef::name).map(run.series()::tag).toList();
+        List<String> tags = tagsOf(run.series());
         Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
         SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
         for (int row = from; row < to; row++) {
             Point worst = here.size() < count ? floor : here.element();
-            if (column.has(row) && (worst == null || mayBeat(column, row, worst))) {
+            if (column.has(row)
+                    && (worst == null || mayBeat(column.bits()[row], run.times()[row], worst))) {
                 Object value = Values.of(column, row);
                 double number = ((Number) value).doubleValue();
                 take(
@@ -117,9 +119,38 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
         prune(slot);
     }
 
-    private boolean anyMayBeat(Column column, int from, int to, Point worst) {
+    /** A run is accepted if it cannot change the result. */
+    @Override
+    public boolean accepts(
+            int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
+        if (column.type() != FieldType.FLOAT && column.type() != FieldType.INTEGER) {
+            return false;
+        }
+        long extreme = top ? column.max() : column.min();
+        Point floor = floor(slot);
+        if (floor != null && !mayBeat(extreme, run.minTime(), floor)) {
+            return true;
+        }
+        Queue<Point> here = at(slot).get(tagsOf(run.series()));
+        return here != null
+                && here.size() >= count
+                && !mayBeat(extreme, run.minTime(), here.element());
+    }
+
+    @Override
+    public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
+        // None of its points is picked.
+    }
+
+    private List<String> tagsOf(SeriesKey series) {
+        return call.per().isEmpty()
+                ? List.of()
+                : Each.map(call.per(), tag -> series.tag(tag.name()));
+    }
+
+    private boolean anyMayBeat(Column column, long[] times, int from, int to, Point worst) {
         for (int row = from; row < to; row++) {
-            if (column.has(row) && mayBeat(column, row, worst)) {
+            if (column.has(row) && mayBeat(column.bits()[row], times[row], worst)) {
                 return true;
             }
         }
@@ -132,13 +163,12 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
     }
 
     /** False for most rows, which so cost no object. */
-    private boolean mayBeat(Column column, int row, Point worst) {
-        long bits = column.bits()[row];
+    private boolean mayBeat(long bits, long time, Point worst) {
         int order =
                 worst.value() instanceof Long whole
                         ? Long.compare(bits, whole)
                         : compare(Double.longBitsToDouble(bits), worst.number());
-        return top ? order >= 0 : order <= 0;
+        return order == 0 ? time <= worst.time() : order > 0 == top;
     }
 
     /**

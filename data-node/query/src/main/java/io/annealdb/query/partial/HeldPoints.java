@@ -29,7 +29,11 @@ final class HeldPoints {
 
     private long[] numbers = {};
     private long[] times = {};
-    private Object[][] beside; // null where nothing stands there
+
+    /** Null without columns; an element is null where it is the same as the one before it. */
+    private Object[][] beside;
+
+    private Object[] lastBeside;
     private long besideBytes; // of what stands there
     private int size;
     private Spill spill;
@@ -44,10 +48,11 @@ final class HeldPoints {
         if (size == numbers.length) {
             grow(size + 1);
         }
-        if (others != null) {
+        if (others != lastBeside) {
             beside = beside == null ? new Object[numbers.length][] : beside;
             beside[size] = others;
-            besideBytes += size > 0 && beside[size - 1] == others ? 0 : Values.heapBytes(others);
+            besideBytes += Values.heapBytes(others);
+            lastBeside = others;
         }
         numbers[size] = number;
         times[size++] = time;
@@ -64,6 +69,7 @@ final class HeldPoints {
         if (others.beside != null) {
             beside = beside == null ? new Object[numbers.length][] : beside;
             System.arraycopy(others.beside, 0, beside, size, others.size);
+            lastBeside = others.lastBeside;
         }
         size += others.size;
         besideBytes += others.besideBytes;
@@ -93,6 +99,11 @@ final class HeldPoints {
 
     long count() {
         return size + spilled;
+    }
+
+    /** How many are in memory. */
+    int held() {
+        return size;
     }
 
     /** How many points have a number. */
@@ -131,6 +142,7 @@ final class HeldPoints {
             numbers = new long[0];
             times = numbers;
             beside = null;
+            lastBeside = null;
             besideBytes = 0;
             size = 0;
         }
@@ -143,8 +155,8 @@ final class HeldPoints {
         ByteWriter one = new ByteWriter(64);
         for (int from = 0, to; from < size; from = to) {
             out.clear();
-            for (to = from; to < size && out.size() < BESIDE_BYTES; to++) {
-                if (to > from && beside[to] == beside[to - 1]) {
+            for (to = from; to < size && (out.size() < BESIDE_BYTES || beside[to] == null); to++) {
+                if (beside[to] == null) {
                     places[to] = places[to - 1]; // tags are the same in all rows of a run
                 } else {
                     places[to] = out.size();
@@ -165,8 +177,8 @@ final class HeldPoints {
     /** Gives all points; those of equal time in any order. */
     void forEach(Sink sink) {
         if (segmentsEnd > 0) {
-            long[] someNumbers = new long[PIECE_POINTS];
-            long[] theirTimes = new long[PIECE_POINTS];
+            long[] someNumbers = new long[(int) Math.min(spilled, PIECE_POINTS)];
+            long[] theirTimes = new long[someNumbers.length];
             for (int segment = 0; segment < segmentsEnd; segment += SEGMENT) {
                 long points = segments[segment + 1];
                 for (long from = 0; from < points; from += PIECE_POINTS) {
@@ -208,10 +220,18 @@ final class HeldPoints {
         }
         for (int i = 0; i < size; i++) {
             if (numbers[i] == number && times[i] == time && left-- == 0) {
-                return beside == null ? null : beside[i];
+                return beside == null ? null : heldBeside(i);
             }
         }
         throw new IllegalStateException("no such point");
+    }
+
+    private Object[] heldBeside(int point) {
+        int first = point;
+        while (beside[first] == null) {
+            first--;
+        }
+        return beside[first];
     }
 
     /**
@@ -233,11 +253,13 @@ final class HeldPoints {
             out.writeUnsigned(segments[i]);
         }
         out.writeUnsigned(size);
+        Object[] current = null;
         for (int i = 0; i < size; i++) {
             out.writeLong(numbers[i]);
             out.writeLong(times[i]);
             if (beside != null) {
-                Values.write(beside[i], out);
+                current = beside[i] == null ? current : beside[i];
+                Values.write(current, out);
             }
         }
     }

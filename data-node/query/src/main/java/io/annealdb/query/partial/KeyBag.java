@@ -99,6 +99,19 @@ final class KeyBag implements RankSearch.Source {
         }
     }
 
+    /** Adds rows of one value. */
+    void addEqual(long bits, int rows) {
+        long key = Values.ordered(floats, bits);
+        if (decimals != null && decimals.add(key, rows)
+                || counted != null && counted.add(key, rows, countedMax())) {
+            count += rows;
+            return;
+        }
+        for (int row = 0; row < rows; row++) {
+            add(key);
+        }
+    }
+
     private boolean onlyLists() {
         return decimals == null && counted == null;
     }

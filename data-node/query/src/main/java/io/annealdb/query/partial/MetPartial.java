@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
@@ -22,6 +23,17 @@ abstract class MetPartial implements PartialAggregate {
     @Override
     public void add(int slot, SeriesColumns run, int column, int from, int to) {
         values.add(slot, run, run.columns()[column], from, to);
+    }
+
+    @Override
+    public boolean accepts(
+            int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
+        return column.isConstant();
+    }
+
+    @Override
+    public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
+        values.addEqual(slot, column.min(), null, run.rows(), run.minTime(), run.maxTime());
     }
 
     @Override
@@ -51,7 +63,7 @@ abstract class MetPartial implements PartialAggregate {
 
     @Override
     public void send(int slot, ByteWriter out) {
-        values.save(slot, out);
+        values.send(slot, out);
     }
 
     @Override

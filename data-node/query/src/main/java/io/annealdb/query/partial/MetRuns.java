@@ -5,7 +5,6 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
@@ -33,7 +32,9 @@ final class MetRuns {
 
     /** Writes down what comes in the order of values. */
     void add(Iterator<MetValue> sorted) {
-        runs.add(write(sorted));
+        if (sorted.hasNext()) {
+            runs.add(write(sorted));
+        }
     }
 
     private SpilledBlocks write(Iterator<MetValue> sorted) {
@@ -48,15 +49,15 @@ final class MetRuns {
     /**
      * All values, each once and in order.
      *
-     * @param others that are not written down, in order
+     * @param others runs that are in memory
      */
-    Iterator<MetValue> merged(Iterator<MetValue> others) {
-        runs = SpilledBlocks.fewer(runs, some -> write(merged(some, Collections.emptyIterator())));
+    Iterator<MetValue> merged(List<Iterator<MetValue>> others) {
+        runs = SpilledBlocks.fewer(runs, some -> write(merged(some, List.of())));
         return merged(runs, others);
     }
 
-    private Iterator<MetValue> merged(List<SpilledBlocks> some, Iterator<MetValue> others) {
-        List<Iterator<MetValue>> all = new ArrayList<>(List.of(others));
+    private Iterator<MetValue> merged(List<SpilledBlocks> some, List<Iterator<MetValue>> others) {
+        List<Iterator<MetValue>> all = new ArrayList<>(others);
         some.forEach(run -> all.add(run.records(MetValue::read)));
         return new MetMerge(all, ascending);
     }

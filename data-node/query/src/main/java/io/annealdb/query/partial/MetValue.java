@@ -41,9 +41,14 @@ record MetValue(long number, byte[] text, long count, long first, long last) {
                 @Override
                 public long heapBytes(MetValue value) {
                     return BYTES
-                            + (value.text == null ? 0 : MetValues.TEXT_BYTES + value.text.length);
+                            + (value.text == null ? 0 : MetTable.TEXT_BYTES + value.text.length);
                 }
             };
+
+    /** The number of one row. */
+    static MetValue once(long number, long time) {
+        return new MetValue(number, null, 1, time, time);
+    }
 
     private static int compareValue(MetValue a, MetValue b) {
         return a.text == null

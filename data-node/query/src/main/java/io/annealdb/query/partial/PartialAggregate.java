@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
@@ -26,6 +27,22 @@ public interface PartialAggregate {
      * @param to last row, excluded
      */
     void add(int slot, SeriesColumns run, int column, int from, int to);
+
+    /**
+     * Whether {@link #add(int, SeriesSummary, SeriesSummary.Column)} gives what the rows would.
+     *
+     * @param column of the type that the call reads
+     * @param ownTime whether the answer shows the time of a picked point
+     */
+    default boolean accepts(
+            int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
+        return false;
+    }
+
+    /** Adds a run that was accepted. */
+    default void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
+        throw new IllegalStateException("a summary that was not accepted");
+    }
 
     /** What it takes for values that it keeps, about, beside the numbers of a slot. */
     default long valueBytes() {

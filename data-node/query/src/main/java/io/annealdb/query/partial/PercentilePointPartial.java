@@ -21,6 +21,7 @@ final class PercentilePointPartial implements PartialAggregate {
     private final double rank;
     private final PickedRow beside;
     private final boolean withBeside;
+    private final boolean besideHasFields;
     private final boolean ascending;
 
     /** By slot; numbers as {@link Values#ordered} has them. */
@@ -40,6 +41,7 @@ final class PercentilePointPartial implements PartialAggregate {
         this.rank = rank;
         this.beside = beside;
         this.withBeside = !beside.columns().isEmpty();
+        this.besideHasFields = !beside.ofTags();
         this.ascending = ascending;
     }
 
@@ -59,7 +61,7 @@ final class PercentilePointPartial implements PartialAggregate {
         Object[] others = null;
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
-                if (withBeside && (others == null || !beside.ofTags())) {
+                if (withBeside && (others == null || besideHasFields)) {
                     others = beside.at(run, row);
                 }
                 here.add(ordered(column.bits()[row]), run.times()[row], others);

@@ -1,24 +1,12 @@
 package io.annealdb.query.partial;
 
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.List;
 
-/** A state that needs no rows where a summary will do, and that travels between nodes. */
+/** A state of fixed size with one result a bucket, which nodes of all releases exchange. */
 public interface PortablePartial extends PartialAggregate {
-    /**
-     * Whether {@link #add(int, SeriesSummary, SeriesSummary.Column)} gives what the rows would.
-     *
-     * @param column of the type that the call reads
-     * @param ownTime whether the answer shows the time of a picked point
-     */
-    boolean accepts(int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime);
-
-    /** Takes in a run that was accepted. */
-    void add(int slot, SeriesSummary run, SeriesSummary.Column column);
-
     /** Whether a bucket has a result; there is no second one. */
     boolean any(int slot);
 

@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
@@ -54,6 +55,21 @@ final class QuantilePartial implements PartialAggregate {
                 }
             }
         }
+        bytes += bag.heapBytes();
+    }
+
+    @Override
+    public boolean accepts(
+            int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
+        boolean zeros = floats && run.rows() > 1 && Double.longBitsToDouble(column.min()) == 0;
+        return column.isConstant() && !zeros; // their signs may differ
+    }
+
+    @Override
+    public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
+        KeyBag bag = at(slot);
+        bytes -= bag.heapBytes();
+        bag.addEqual(column.min(), run.rows());
         bytes += bag.heapBytes();
     }
 

@@ -28,6 +28,9 @@ class ModeAndPercentileTest {
                     1,
                     null);
 
+    private static final PickedRow TAG_ALONE =
+            new PickedRow(BESIDE.columns().subList(0, 1), 1, null);
+
     private static SeriesColumns run(Random random, FieldType type) {
         int rows = 1 + random.nextInt(40);
         int values = 1 + random.nextInt(30);
@@ -69,7 +72,8 @@ class ModeAndPercentileTest {
                     type.numeric()
                             ? Finish.values()[random.nextInt(Finish.values().length)]
                             : Finish.MODE;
-            PickedRow beside = finish == Finish.PERCENTILE ? BESIDE : PickedRow.NONE;
+            PickedRow shown = seed % 2 == 0 ? BESIDE : TAG_ALONE;
+            PickedRow beside = finish == Finish.PERCENTILE ? shown : PickedRow.NONE;
             PartialAggregate arrays = finish.partial(type, rank, beside, ascending);
             SortedPoints points = new SortedPoints(finish, type, rank, beside, ascending);
             for (int runs = 1 + random.nextInt(3); runs > 0; runs--) {

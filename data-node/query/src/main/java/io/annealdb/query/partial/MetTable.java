@@ -1,0 +1,285 @@
+package io.annealdb.query.partial;
+
+import com.google.common.collect.Iterators;
+import io.annealdb.points.FieldType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A hash table of different values. One serves all slots, since there may be very many with a value
+ * or two. A slot gets room for more numbers only as far as those that it has repeat.
+ */
+final class MetTable {
+    private static final int NONE = -1;
+
+    /** An entry with its place in the table, and room to grow. */
+    static final int ENTRY_BYTES = 48;
+
+    /** The same with how often a value was met, and last. */
+    private static final int COUNTED_BYTES = ENTRY_BYTES + 24;
+
+    /** An array of bytes, beside these. */
+    static final int TEXT_BYTES = 20;
+
+    /** So many numbers of a slot are entered whether they repeat or not. */
+    private static final int FREE_ENTRIES = 256;
+
+    /** What an entry costs a slot. A refusal earns 1: numbers that come later may repeat. */
+    private static final int ENTRY_CREDIT = 64;
+
+    private static final int HIT_CREDIT = 4 * ENTRY_CREDIT;
+
+    private final boolean ascending;
+    private final boolean counted;
+    private int size;
+    private int[] slots = new int[8];
+    private long[] numbers = new long[8]; // hashes, where values are strings
+    private byte[][] texts; // null where they are not
+    private long[] firsts = new long[8];
+    private long[] lasts; // null unless values are counted
+    private long[] counts; // as lasts
+    private int[] before = new int[8]; // the entry of the same slot that was made before
+    private int[] newest = {}; // entry, by slot
+    private long[] credits = {}; // by slot
+    private int[] table = filled(16); // entry at each hash place
+    private long heapBytes;
+
+    /**
+     * @param ascending the statement's order of time
+     * @param counted whether it matters how often a value was met, and when last
+     */
+    MetTable(FieldType type, boolean ascending, boolean counted) {
+
+        this.ascending = ascending;
+        this.counted = counted;
+        this.texts = type == FieldType.STRING ? new byte[8][] : null;
+        this.lasts = counted ? new long[8] : null;
+        this.counts = counted ? new long[8] : null;
+    }
+
+    /** What those in memory take, about. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The same of one slot. */
+    long heapBytes(int slot) {
+        long bytes = 0;
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            bytes += heapBytesOf(entry);
+        }
+        return bytes;
+    }
+
+    private long heapBytesOf(int entry) {
+        return (counted ? COUNTED_BYTES : ENTRY_BYTES)
+                + (texts == null ? 0 : TEXT_BYTES + texts[entry].length);
+    }
+
+    boolean any(int slot) {
+        return newest(slot) != NONE;
+    }
+
+    private int newest(int slot) {
+        return slot < newest.length ? newest[slot] : NONE;
+    }
+
+    /**
+     * Adds the number of one row, unless it is new and the slot has no room.
+     *
+     * @return whether it was added
+     */
+    boolean offer(int slot, long number, long time) {
+        int place = place(slot, number, null);
+        int entry = table[place];
+        if (entry != NONE) {
+            credits[slot] += HIT_CREDIT;
+        } else if (slot >= credits.length || credits[slot] > -(long) FREE_ENTRIES * ENTRY_CREDIT) {
+            entry = enter(place, slot, number, null);
+            credits[slot] -= ENTRY_CREDIT;
+        } else {
+            credits[slot]++;
+            return false;
+        }
+        meet(entry, 1, time, time);
+        return true;
+    }
+
+    /** The parameters are those of a {@link MetValue}. */
+    void add(int slot, long number, byte[] text, long count, long first, long last) {
+        int place = place(slot, number, text);
+        meet(
+                table[place] != NONE ? table[place] : enter(place, slot, number, text),
+                count,
+                first,
+                last);
+    }
+
+    private int enter(int place, int slot, long number, byte[] text) {
+        if (size == slots.length) {
+            grow();
+        }
+        if (slot >= newest.length) {
+            int known = newest.length;
+            newest = Arrays.copyOf(newest, Math.max(slot + 1, known * 2));
+            Arrays.fill(newest, known, newest.length, NONE);
+            credits = Arrays.copyOf(credits, newest.length);
+        }
+        slots[size] = slot;
+        numbers[size] = number;
+        if (text != null) {
+            texts[size] = text;
+        }
+        firsts[size] = ascending ? Long.MAX_VALUE : Long.MIN_VALUE;
+        if (counted) {
+            lasts[size] = ascending ? Long.MIN_VALUE : Long.MAX_VALUE;
+            counts[size] = 0;
+        }
+        before[size] = newest[slot];
+        newest[slot] = size;
+        heapBytes += heapBytesOf(size);
+        table[place] = size++;
+        if (size * 2 > table.length) {
+            enterAgain();
+        }
+        return size - 1;
+    }
+
+    private void grow() {
+        int length = size * 2;
+        slots = Arrays.copyOf(slots, length);
+        numbers = Arrays.copyOf(numbers, length);
+        texts = texts == null ? null : Arrays.copyOf(texts, length);
+        firsts = Arrays.copyOf(firsts, length);
+        lasts = counted ? Arrays.copyOf(lasts, length) : null;
+        counts = counted ? Arrays.copyOf(counts, length) : null;
+        before = Arrays.copyOf(before, length);
+    }
+
+    private void enterAgain() {
+        table = filled(table.length * 2);
+        for (int entry = 0; entry < size; entry++) {
+            if (slots[entry] != NONE) {
+                byte[] text = texts == null ? null : texts[entry];
+                table[place(slots[entry], numbers[entry], text)] = entry;
+            }
+        }
+    }
+
+    private int place(int slot, long number, byte[] text) {
+        long mixed = (number ^ slot * 0xC2B2AE3D27D4EB4FL) * 0x9E3779B97F4A7C15L;
+        int mask = table.length - 1;
+        // The top bits: floats that are whole numbers differ in no low one.
+        int place = (int) (mixed >>> Long.numberOfLeadingZeros(mask));
+        while (table[place] != NONE && !isOf(table[place], slot, number, text)) {
+            place = place + 1 & mask;
+        }
+        return place;
+    }
+
+    private boolean isOf(int entry, int slot, long number, byte[] text) {
+        return numbers[entry] == number
+                && slots[entry] == slot
+                && (text == null || Arrays.equals(texts[entry], text));
+    }
+
+    private void meet(int entry, long count, long first, long last) {
+        if (ascending ? first < firsts[entry] : first > firsts[entry]) {
+            firsts[entry] = first;
+        }
+        if (counted) {
+            counts[entry] += count;
+            if (ascending ? last > lasts[entry] : last < lasts[entry]) {
+                lasts[entry] = last;
+            }
+        }
+    }
+
+    void forEach(int slot, Consumer<MetValue> visitor) {
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            visitor.accept(at(entry));
+        }
+    }
+
+    private MetValue at(int entry) {
+        return new MetValue(
+                numbers[entry],
+                texts == null ? null : texts[entry],
+                counted ? counts[entry] : 1,
+                firsts[entry],
+                counted ? lasts[entry] : firsts[entry]);
+    }
+
+    /** Of a slot that has values. */
+    void clear(int slot) {
+        heapBytes -= heapBytes(slot);
+        for (int entry = newest[slot]; entry != NONE; entry = before[entry]) {
+            slots[entry] = NONE; // in the table it stays, as what nothing is equal to
+        }
+        newest[slot] = NONE;
+    }
+
+    Iterator<MetValue> byValue(int slot) {
+        if (texts != null) {
+            return sorted(slot, MetValue.BY_VALUE);
+        }
+        NumberPairs pairs = new NumberPairs(count(slot));
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            pairs.add(numbers[entry], entry);
+        }
+        return pairs.sorted((number, entry) -> at((int) entry));
+    }
+
+    Iterator<MetValue> sorted(int slot, Comparator<MetValue> order) {
+        int count = count(slot);
+        MetValue[] held = new MetValue[count];
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            held[--count] = at(entry);
+        }
+        Arrays.sort(held, order);
+        return Iterators.forArray(held);
+    }
+
+    /** The commonest values in their order; only the least where none repeats. */
+    Iterator<MetValue> modeCandidates(int slot) {
+        int best = newest(slot);
+        for (int entry = best; entry != NONE; entry = before[entry]) {
+            if (counts[entry] > counts[best]
+                    || counts[entry] == counts[best] && isLess(entry, best)) {
+                best = entry;
+            }
+        }
+        List<MetValue> tied = new ArrayList<>();
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            if (entry == best || counts[entry] == counts[best] && counts[best] > 1) {
+                tied.add(at(entry));
+            }
+        }
+        tied.sort(MetValue.BY_VALUE);
+        return tied.iterator();
+    }
+
+    private boolean isLess(int entry, int other) {
+        return texts == null
+                ? numbers[entry] < numbers[other]
+                : Arrays.compareUnsigned(texts[entry], texts[other]) < 0;
+    }
+
+    int count(int slot) {
+        int count = 0;
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            count++;
+        }
+        return count;
+    }
+
+    private static int[] filled(int length) {
+        int[] out = new int[length];
+        Arrays.fill(out, NONE);
+        return out;
+    }
+}

@@ -1,0 +1,56 @@
+package io.annealdb.query.partial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.query.Spill;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MetValuesTest {
+    private final Random random = new Random(1);
+    private final MetValues values = new MetValues(FieldType.INTEGER, true, true);
+    private final Map<Long, MetValue> expected = new TreeMap<>();
+
+    private void add(int rows, int different) {
+        for (int row = 0; row < rows; row++) {
+            long number = random.nextInt(different) * 0x9E3779B97F4A7C15L;
+            long time = random.nextInt(1_000);
+            values.addEqual(0, number, null, 1, time, time);
+            expected.merge(number, MetValue.once(number, time), (a, b) -> a.and(b, true));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 3_000, 1_000_000})
+    void countedAndListedNumbersReachAnotherNode(int different) {
+        add(10_000, different);
+        ByteWriter out = new ByteWriter(64);
+        values.send(0, out);
+        MetValues received = new MetValues(FieldType.INTEGER, true, true);
+        received.load(3, new ByteReader(out.toBytes(), 0, out.size()), Spill.NONE);
+
+        assertThat(ImmutableList.copyOf(received.byValue(3)))
+                .isEqualTo(List.copyOf(expected.values()));
+    }
+
+    @Test
+    void numbersThatRepeatTakeNoMoreHeapAlsoAfterManyThatDidNot() {
+        add(5_000, Integer.MAX_VALUE);
+        add(50_000, 2_000);
+        long before = values.heapBytes();
+
+        add(10_000, 2_000);
+
+        assertThat(values.heapBytes()).isEqualTo(before);
+        assertThat(values.count(0)).isEqualTo(expected.size());
+    }
+}

@@ -27,6 +27,16 @@ class EdgeValuesTest {
     }
 
     @Test
+    void aCallOfATagIsFilledAndOneOfAnUnknownNameIsNot() {
+        cluster.write("db", "m,h=a f=1 1");
+
+        assertThat(
+                        answer(
+                                "SELECT first(h), max(x), last(f) FROM m WHERE time >= 0 AND time < 10 GROUP BY time(10ns) fill(7.5)"))
+                .isEqualTo("m | time first max last | 0 7.5 null 1.0");
+    }
+
+    @Test
     void aConstantHasNoDeviationAndTheLeastChangeHasOne() {
         cluster.write(
                 "db",

@@ -5,6 +5,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.CallSpec;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -96,14 +97,18 @@ final class AggregateRows implements Iterator<Object[]> {
         row[place] = value != null ? value : missing(place);
     }
 
-    /** InfluxDB fills a column that no source has, but not a call whose type is not known. */
+    /**
+     * InfluxDB fills a column that no source has, and a call of a tag, but no other call whose type
+     * is not known.
+     */
     private Object missing(int place) {
         Fill fill = bound.select().fill();
         int calls = bound.calls().size();
         if (place >= calls) {
             return OutputRows.missing(fill, bound.columns().get(place - calls).type());
         }
-        FieldType type = bound.calls().get(place).resultType();
-        return type == null ? null : OutputRows.missing(fill, type);
+        CallSpec call = bound.calls().get(place);
+        FieldType type = call.resultType();
+        return type == null && !call.column().tag() ? null : OutputRows.missing(fill, type);
     }
 }

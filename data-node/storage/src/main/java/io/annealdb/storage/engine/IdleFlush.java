@@ -27,7 +27,7 @@ final class IdleFlush {
     /** Longer than agents wait between two batches: they mostly send every ten seconds. */
     static final Duration SHORT_PAUSE = Duration.ofSeconds(15);
 
-    /** Limits the searches for dropped series while deletes keep coming. */
+    /** Limits the searches for dropped series while deletes keep coming, and after a start. */
     private static final int LOOKS_PER_SEARCH = 8;
 
     private final Collection<LocalShard> shards;
@@ -69,7 +69,7 @@ final class IdleFlush {
      */
     void look() {
         boolean merging = false;
-        boolean searches = looks++ % LOOKS_PER_SEARCH == 0;
+        boolean searches = ++looks % LOOKS_PER_SEARCH == 0;
         for (LocalShard shard : shards) {
             long paused = pausedMillis(shard);
             boolean idle = paused >= pause.toMillis();

@@ -22,7 +22,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,16 +50,8 @@ public final class SeriesIndex implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeriesIndex.class);
 
-    /** Fewer series are not worth a file, however full the heap is. */
-    private static final int PACKED_MIN = 1024;
-
-    /** Whoever brings series when so many times as many wait as should waits for their file. */
-    private static final int WAITING_MAX = 4;
-
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
-
     private final Directory directory;
-    private final EngineOptions options;
+
     private final SeriesHeap heap;
     private final StorageMetrics metrics;
     private final Scheduler scheduler;
@@ -71,18 +62,9 @@ public final class SeriesIndex implements Closeable {
     private final SeriesPacker packer;
     private final SeriesAdmission admission;
     private final Runnable giveRoom = this::giveRoom;
-    private final int packedMin;
+    private final PackSchedule schedule;
     private SeriesLog log;
     private int logNumber;
-
-    /** Whether the newest series are to go into a file soon. */
-    private boolean packs;
-
-    /** Whether that has failed, and is tried again after a delay. */
-    private boolean retries;
-
-    /** With fewer of the newest series it is not worth it, or was tried in vain. */
-    private int packedFrom;
 
     /** What {@link #heap} counts of it. */
     private long heapBytes;
@@ -98,16 +80,18 @@ public final class SeriesIndex implements Closeable {
             Scheduler scheduler) {
         this.directory = directory;
         this.folder = folder;
-        this.options = options;
+
         this.heap = heap;
         this.metrics = metrics;
         this.scheduler = scheduler;
-        this.packedMin = Math.min(PACKED_MIN, options.seriesOnHeapMax());
-        this.packedFrom = packedMin;
+
         this.numbers = new SeriesNumbers(options.seriesTableBytesMax(), metrics);
         this.catalog = new SeriesCatalog(this, numbers, gone);
         this.packer = new SeriesPacker(this, numbers, gone, directory, folder, options.limits());
         this.admission = new SeriesAdmission(heap, numbers, gone, metrics);
+        this.schedule =
+                new PackSchedule(
+                        numbers, heap, options.seriesOnHeapMax(), scheduler, this::startPack);
     }
 
     /**
@@ -140,6 +124,7 @@ public final class SeriesIndex implements Closeable {
             index.logNumber = opening.logNumber();
             metrics.series.inc(index.size());
             index.countHeap();
+            index.schedule.opened();
         }
         heap.add(index.giveRoom);
         return index;
@@ -161,7 +146,7 @@ public final class SeriesIndex implements Closeable {
         boolean waits;
         synchronized (this) {
             number = number(key);
-            waits = mustWait();
+            waits = schedule.writerMustWait();
         }
         if (waits) {
             makeRoom();
@@ -174,13 +159,6 @@ public final class SeriesIndex implements Closeable {
         int number = found < 0 ? append(key) : found;
         metrics.series.inc(gone.noteAsked(number));
         return number;
-    }
-
-    /** Whether to call {@link #makeRoom}, which takes other locks first: never under this one. */
-    private boolean mustWait() {
-        int weight = numbers.newest().weight();
-        return weight / WAITING_MAX >= options.seriesOnHeapMax()
-                || weight >= packedFrom && heap.isFull();
     }
 
     private int append(SeriesKey key) {
@@ -204,11 +182,7 @@ public final class SeriesIndex implements Closeable {
         int number = numbers.newest().add(key);
         metrics.series.inc();
         countHeap();
-        if (numbers.newest().weight() >= options.seriesOnHeapMax()
-                || heap.isLargePart(numbers.newest().heapBytes())
-                || heap.isNearlyFull()) {
-            packSoon();
-        }
+        schedule.seriesAdded();
         return number;
     }
 
@@ -288,20 +262,12 @@ public final class SeriesIndex implements Closeable {
         heapBytes = bytes;
     }
 
-    /** Has the newest series go into a file, unless they are few. */
-    private synchronized void packSoon() {
-        if (!packs && !closed && numbers.newest().weight() >= packedFrom) {
-            packs = true;
-            inBackground(this::pack);
-        }
-    }
-
     /** Gives back what other databases may need more. */
     private synchronized void giveRoom() {
         if (!closed) {
             numbers.stored().clear();
             countHeap();
-            packSoon();
+            schedule.packSoon();
         }
     }
 
@@ -331,20 +297,15 @@ public final class SeriesIndex implements Closeable {
             done = true;
         } finally {
             synchronized (this) {
-                packs = false;
-                packedFrom = packedMin + (done ? 0 : numbers.newest().weight());
                 countHeap();
-                if (!done && !retries && !closed) {
-                    retries = true;
-                    scheduler.after(RETRY_DELAY, this::packAgain);
+                if (!closed) {
+                    schedule.packEnded(done);
                 }
             }
         }
     }
 
-    /** No new series would ask for it: while the heap is full they are refused. */
-    private synchronized void packAgain() {
-        retries = false;
+    private synchronized void startPack() {
         if (!closed) {
             inBackground(this::pack);
         }
@@ -404,7 +365,7 @@ public final class SeriesIndex implements Closeable {
             if (refusal.isEmpty()) {
                 number(key);
             }
-            waits = refusal.isEmpty() && mustWait();
+            waits = refusal.isEmpty() && schedule.writerMustWait();
         }
         if (waits) {
             makeRoom();
@@ -412,11 +373,12 @@ public final class SeriesIndex implements Closeable {
         return refusal;
     }
 
+    /** Takes other locks first: never under this one. */
     private void makeRoom() {
         heap.makeRoom();
         boolean worth;
         synchronized (this) {
-            worth = numbers.newest().weight() >= packedFrom;
+            worth = schedule.isWorthIt();
         }
         if (worth) {
             try {

@@ -17,10 +17,14 @@ import org.slf4j.LoggerFactory;
 final class SeriesOpening {
     private static final Logger LOG = LoggerFactory.getLogger(SeriesOpening.class);
 
+    /** Two logs are those of a pack that was cut off: the heap had the series of both. */
+    private static final int INTERRUPTED_FACTOR = 3;
+
     private final Directory directory;
     private final SeriesFolder folder;
     private final SeriesPacker packer;
     private final int newestMax;
+    private long weightMax;
     private List<SeriesFile> files;
     private SeriesHead head;
 
@@ -48,6 +52,7 @@ final class SeriesOpening {
 
     void open() throws IOException {
         List<SeriesFile> committed = List.copyOf(packer.openFiles());
+        weightMax = (long) newestMax * (folder.logs().size() > 1 ? INTERRUPTED_FACTOR : 1);
         RecordScan last = readLogs(committed);
         if (damaged || overlong) {
             if (hasLeft()) {
@@ -109,7 +114,7 @@ final class SeriesOpening {
         if (head.find(key) >= 0) {
             return;
         }
-        if (head.weight() >= newestMax && !full) {
+        if (head.weight() >= weightMax && !full) {
             overlong = true;
             try {
                 files.add(packer.write(head));

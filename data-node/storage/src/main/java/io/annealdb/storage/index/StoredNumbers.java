@@ -33,7 +33,9 @@ final class StoredNumbers implements SeriesNumbering {
         if (!index.areStored(numbers)) {
             index.pack();
         }
-        long meaning = index.meaning();
+        // The packer is asked only the first time: it may be in a long merge.
+        long known = folder.meaning();
+        long meaning = known != 0 ? known : index.meaning();
         return index.areStored(numbers) ? meaning : 0;
     }
 }

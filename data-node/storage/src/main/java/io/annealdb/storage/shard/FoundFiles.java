@@ -2,6 +2,7 @@ package io.annealdb.storage.shard;
 
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
+import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.SideFiles;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.Quarantine;
@@ -76,7 +77,7 @@ final class FoundFiles {
                 continue;
             }
             try {
-                boolean whole = !damaged && name.endsWith(ShardFiles.SUFFIX) && readable(name);
+                boolean whole = !damaged && name.endsWith(ShardFiles.SUFFIX) && hasFooter(name);
                 if (whole
                         || name.endsWith(".tmp")
                         || SideFiles.is(name)
@@ -91,10 +92,12 @@ final class FoundFiles {
         }
     }
 
-    private boolean readable(String name) throws IOException {
-        try {
-            Salvage.entry(directory, dataFolder, name);
-            return Salvage.isWhole(directory, dataFolder + "/" + name);
+    /** Reads only its ends: a merge that was killed may have left millions of series. */
+    private boolean hasFooter(String name) throws IOException {
+        String path = dataFolder + "/" + name;
+        try (Directory.ReadFile file = directory.open(path)) {
+            BlockFile.summaryOf(directory, path, file.size());
+            return true;
         } catch (DamagedException e) {
             return false;
         }

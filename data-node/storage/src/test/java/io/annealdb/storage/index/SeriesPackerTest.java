@@ -18,6 +18,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.roaringbitmap.RoaringBitmap;
@@ -30,6 +31,8 @@ class SeriesPackerTest {
     private SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
     private Runnable beforeNextFile = () -> {};
     private long freeBytesMin;
+    private final TestOptions options = new TestOptions();
+    private final StepScheduler scheduler = new StepScheduler();
 
     private static SeriesKey key(int number) {
         String id = Long.toHexString(new Random(number).nextLong()) + number;
@@ -56,10 +59,10 @@ class SeriesPackerTest {
         return SeriesIndex.open(
                 watched,
                 FOLDER,
-                new TestOptions().limits(new StorageLimits(0, 0, 0, freeBytesMin)).build(),
+                options.limits(new StorageLimits(0, 0, 0, freeBytesMin)).build(),
                 new SeriesHeap(0),
                 new StorageMetrics(new MetricRegistry()),
-                new StepScheduler());
+                scheduler);
     }
 
     /** One file of so many series, of which the second half is gone. */
@@ -93,6 +96,27 @@ class SeriesPackerTest {
         assertThat(again.select(new SeriesPredicate.TagIs("odd", "1")).toArray())
                 .hasSize(102)
                 .endsWith(199, 301, 399);
+    }
+
+    @Test
+    void aPackThatWasCutOffIsDoneAgainAfterTheStart() throws IOException {
+        options.seriesMap(400, 100);
+        SeriesIndex index = open();
+        IntStream.range(0, 120).forEach(number -> index.idOf(key(number)));
+        index.beginLeaving();
+        IntStream.range(120, 150).forEach(number -> index.idOf(key(number)));
+        index.close();
+        scheduler.forget();
+
+        SeriesIndex again = open();
+        assertThat(files()).isEmpty();
+        assertThat(again.find(key(149))).isEqualTo(149);
+
+        scheduler.runDelayed();
+        scheduler.runAll();
+        again.close();
+        assertThat(files()).hasSize(1);
+        assertThat(open().size()).isEqualTo(150);
     }
 
     @Test

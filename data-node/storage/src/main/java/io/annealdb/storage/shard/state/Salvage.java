@@ -1,7 +1,5 @@
 package io.annealdb.storage.shard.state;
 
-import io.annealdb.storage.DamagedException;
-import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,18 +23,6 @@ public final class Salvage {
                 crc.update(chunk);
             }
             return new Manifest.Entry(name, size, (int) crc.getValue(), 0);
-        }
-    }
-
-    /** Whether a file opens as a block file. */
-    public static boolean isWhole(Directory directory, String path) throws IOException {
-        int[] ids = new int[1];
-        try {
-            BlockFile.open(directory, path, BlockFile.Observer.NONE, key -> ids[0]++)
-                    .retire(() -> {});
-            return true;
-        } catch (DamagedException e) {
-            return false;
         }
     }
 

@@ -3,7 +3,10 @@ package io.annealdb.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.HookedDirectory;
@@ -11,6 +14,7 @@ import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +226,35 @@ class FileIntakeTest {
             }
             assertThat(target.shard.digest().total()).isEqualTo(source.shard.digest().total());
         }
+    }
+
+    /** With so many bytes of keys a file's series are numbered when it is first read. */
+    @Test
+    void theVersionsOfAPointAreFoundInALargeFileThatNobodyHasRead() throws IOException {
+        Rows.Builder rows = Rows.builder();
+        for (int series = 0; series < 400; series++) {
+            rows.add(
+                    longKey(series),
+                    1,
+                    new Stamp(1, 1, 1),
+                    Map.of("v", new FieldValue.IntegerValue(1)));
+        }
+        source.store(rows.build());
+        source.shard.flush();
+        pins = source.shard.pinFiles();
+        files = pins.files();
+        try (FileIntake intake = target.shard.receiveFiles()) {
+            send(intake, Long.MAX_VALUE);
+            intake.commit();
+        }
+
+        try (ShardView view = target.shard.view()) {
+            assertThat(view.versions(longKey(7), 0, 2, 10, 100).size()).isOne();
+        }
+    }
+
+    private static SeriesKey longKey(int series) {
+        return SeriesKey.of("long", Map.of("id", series + "x".repeat(1_000)));
     }
 
     @Test

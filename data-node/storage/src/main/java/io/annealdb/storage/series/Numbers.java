@@ -69,7 +69,7 @@ final class Numbers {
 
     /** Adds those that are among some series, and perhaps others. */
     static void addTo(RoaringBitmap found, byte[] bytes, int from, int to, RoaringBitmap among) {
-        if (to - from < IN_PLACE_BYTES_MIN) {
+        if (to - from < IN_PLACE_BYTES_MIN || bytes[from] != 0) {
             addTo(found, bytes, from, to);
         } else {
             found.or(new StoredBitmap(bytes, from + 1, to, among).intersection());

@@ -454,6 +454,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     @Override
     public Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax) {
         Rows.Builder out = Rows.builder();
+        snapshot.loadIds(); // the series of a copied file are not in the index before
         int id = index.find(series);
         if (id >= 0) {
             probe().startAll(series, id, SeriesReader.Wanted.versions(first, last));

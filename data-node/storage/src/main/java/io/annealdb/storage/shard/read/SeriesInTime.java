@@ -33,7 +33,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         if (minTime > maxTime) {
             return found;
         }
-        RoaringBitmap doubtful = index.select(snapshot.kept().series(minTime, maxTime), series);
+        RoaringBitmap doubtful = index.selectHeld(snapshot.kept().series(minTime, maxTime), series);
         series.andNot(doubtful);
         // The cheapest first: few series are left for the blocks of a file that the range cuts.
         List<BlockFile> cut = new ArrayList<>();

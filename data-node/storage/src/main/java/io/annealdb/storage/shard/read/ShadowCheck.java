@@ -124,7 +124,7 @@ public final class ShadowCheck {
         }
         for (ShardFile file : snapshot.files()) {
             if (file.file().summary().maxStamp().compareTo(stamp) > 0
-                    && file.file().summary().maxTime() >= from
+                    && file.file().summary().overlaps(from, to)
                     && file.file().ids().contains(index.idOf(key))) {
                 return true;
             }

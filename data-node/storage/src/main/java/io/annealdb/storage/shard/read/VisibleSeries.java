@@ -54,6 +54,7 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         FileSummary summary = blocks.summary();
         Map<Boolean, List<Delete>> whole =
                 snapshot.deletes().stream()
+                        .skip(file.entry().deletesApplied())
                         .filter(summary::isReachedBy)
                         .collect(Collectors.partitioningBy(delete -> hidesAll(delete, summary)));
         RoaringBitmap shown =
@@ -76,7 +77,7 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     }
 
     private RoaringBitmap select(List<Delete> deletes, RoaringBitmap among) {
-        return index.select(
+        return index.selectHeld(
                 new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()), among);
     }
 

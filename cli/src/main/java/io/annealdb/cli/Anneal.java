@@ -3,6 +3,7 @@ package io.annealdb.cli;
 import com.google.common.base.Suppliers;
 import io.annealdb.cli.command.RootCommand;
 import io.annealdb.cli.context.CommandContext;
+import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,9 +31,21 @@ public final class Anneal {
                         System.getenv(),
                         InstantSource.system(),
                         secureRandom());
-        int exitCode = RootCommand.run(context, arguments);
+        int exitCode = run(context, arguments);
         System.out.flush();
         System.exit(exitCode);
+    }
+
+    /** Nodes never get to the message: the JVM ends them when their heap is full. */
+    private static int run(CommandContext context, String[] arguments) {
+        try {
+            return RootCommand.run(context, arguments);
+        } catch (OutOfMemoryError e) {
+            System.err.printf(
+                    "anneal: the command has run out of memory with a heap of %d MiB (%s). Set ANNEAL_COMMAND_HEAP to more, such as 2g, and run it again.%n",
+                    Runtime.getRuntime().maxMemory() >> 20, e.getMessage());
+            return ExitCode.FAILED;
+        }
     }
 
     /** There are three copies of it: gRPC's, Ratis's and that of gossip. */

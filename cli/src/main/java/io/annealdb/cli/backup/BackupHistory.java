@@ -229,7 +229,7 @@ public final class BackupHistory implements History, Closeable {
             OwnerOnly.makeFolder(scratch);
             engine =
                     LocalEngine.open(
-                            EngineOptions.defaults(),
+                            EngineOptions.forReading(),
                             new FileDirectory(scratch),
                             InstantSource.system(),
                             scheduler,

@@ -50,6 +50,9 @@ public record EngineOptions(
     /** For the same reason. */
     private static final long FLUSH_KEY_BYTES_MAX = 384L << 20;
 
+    private static final int ROWS_PER_BLOCK = 1024;
+    private static final int SERIES_ON_HEAP_MAX = 200_000;
+    private static final int UNREACHED_FILES = 1 << 20;
     private static final int SUBCELLS_SHARE = 4;
     private static final int CACHE_SHARE = 4;
 
@@ -101,9 +104,9 @@ public record EngineOptions(
         return new EngineOptions(
                 heap / CACHE_SHARE,
                 16L << 20,
-                1024,
+                ROWS_PER_BLOCK,
                 Math.min(heap / TABLE_SHARE, TABLE_BYTES_MAX),
-                200_000,
+                SERIES_ON_HEAP_MAX,
                 8,
                 Math.min(heap / HEAP_SHARE, MERGE_BYTES_MAX),
                 FLUSH_KEY_BYTES_MAX,
@@ -113,6 +116,26 @@ public record EngineOptions(
                 64L << 10,
                 500,
                 new StorageLimits(0, 0, 48L << 20, 64L << 20));
+    }
+
+    /** For files that are taken in, read once and dropped: nothing merges or rewrites them. */
+    public static EngineOptions forReading() {
+        EngineOptions usual = defaults();
+        return new EngineOptions(
+                usual.cacheBytesMax,
+                usual.logSegmentBytes,
+                usual.rowsPerBlock,
+                usual.seriesTableBytesMax,
+                usual.seriesOnHeapMax,
+                UNREACHED_FILES,
+                usual.mergeBytesMax,
+                usual.flushKeyBytesMax,
+                usual.fsyncDelay,
+                Duration.ZERO,
+                Duration.ZERO,
+                usual.journalBytesMax,
+                usual.openShardsMax,
+                usual.limits);
     }
 
     /** Small, as for simulators, where many engines share a heap. */

@@ -93,6 +93,15 @@ public final class Spill implements Closeable {
         return at;
     }
 
+    /** Appends so many numbers of each array, with nothing of another thread between them. */
+    public synchronized long appendAll(int count, long[]... arrays) {
+        long at = size;
+        for (long[] numbers : arrays) {
+            append(numbers, count);
+        }
+        return at;
+    }
+
     /** Replaces bytes that {@link #append} has written. */
     public synchronized void overwrite(long at, byte[] bytes) {
         checkOpen();

@@ -132,11 +132,10 @@ final class HeldPoints {
     void spillTo(Spill where) {
         if (size > 0) {
             long[] places = beside == null ? null : besideTo(where);
-            long at = where.append(numbers, size);
-            where.append(times, size);
-            if (places != null) {
-                where.append(places, size);
-            }
+            long at =
+                    places == null
+                            ? where.appendAll(size, numbers, times)
+                            : where.appendAll(size, numbers, times, places);
             spill = where;
             addSegment(at, size);
             numbers = new long[0];

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 final class MetOverflow {
     /** The part of what the statement may hold that is sorted at once. */
-    private static final int CHUNK_SHARE = 2;
+    private static final int CHUNK_SHARE = 4;
 
     private final boolean ascending;
     private final HeldPoints listed = new HeldPoints();

@@ -17,7 +17,7 @@ final class MetTable {
     private static final int NONE = -1;
 
     /** An entry with its place in the table, and room to grow. */
-    static final int ENTRY_BYTES = 48;
+    private static final int ENTRY_BYTES = 48;
 
     /** The same with how often a value was met, and last. */
     private static final int COUNTED_BYTES = ENTRY_BYTES + 24;
@@ -31,7 +31,7 @@ final class MetTable {
     /** What an entry costs a slot. A refusal earns 1: numbers that come later may repeat. */
     private static final int ENTRY_CREDIT = 64;
 
-    private static final int HIT_CREDIT = 4 * ENTRY_CREDIT;
+    private static final int HIT_CREDIT = 32 * ENTRY_CREDIT;
 
     private final boolean ascending;
     private final boolean counted;
@@ -75,9 +75,13 @@ final class MetTable {
         return bytes;
     }
 
+    /** Of an entry without a string. */
+    long entryBytes() {
+        return counted ? COUNTED_BYTES : ENTRY_BYTES;
+    }
+
     private long heapBytesOf(int entry) {
-        return (counted ? COUNTED_BYTES : ENTRY_BYTES)
-                + (texts == null ? 0 : TEXT_BYTES + texts[entry].length);
+        return entryBytes() + (texts == null ? 0 : TEXT_BYTES + texts[entry].length);
     }
 
     boolean any(int slot) {
@@ -107,6 +111,11 @@ final class MetTable {
         }
         meet(entry, 1, time, time);
         return true;
+    }
+
+    /** Whether a slot's numbers have repeated enough to pay for so many more entries. */
+    boolean hasRoom(int slot, long entries) {
+        return slot < credits.length && credits[slot] >= entries * ENTRY_CREDIT;
     }
 
     /** The parameters are those of a {@link MetValue}. */

@@ -16,8 +16,6 @@ import java.util.Iterator;
  * MetTable}; the others are listed in a {@link MetOverflow}, and sorted once for the result.
  */
 final class MetValues {
-    /** A listed number counts as an entry: the node that it is sent to may make one of it. */
-    private static final long LISTED_BYTES = MetTable.ENTRY_BYTES;
 
     private final FieldType type;
     private final boolean ascending;
@@ -35,14 +33,14 @@ final class MetValues {
         this.table = new MetTable(type, ascending, counted);
     }
 
-    /** What those in memory take, about. */
+    /** What those in memory take, about. A listed number may become an entry, and counts as one. */
     long heapBytes() {
-        return table.heapBytes() + LISTED_BYTES * listed;
+        return table.heapBytes() + table.entryBytes() * listed;
     }
 
     /** The same of one slot. */
     long heapBytes(int slot) {
-        return table.heapBytes(slot) + LISTED_BYTES * listed(slot);
+        return table.heapBytes(slot) + table.entryBytes() * listed(slot);
     }
 
     private int listed(int slot) {
@@ -83,6 +81,18 @@ final class MetValues {
                 byte[] text = type == FieldType.STRING ? column.texts()[(int) bits[row]] : null;
                 addEqual(slot, bits[row], text, end - row, min, max);
             }
+        }
+        countListedIfRepeating(slot);
+    }
+
+    private void countListedIfRepeating(int slot) {
+        if (hasOverflow(slot)
+                && overflows[slot].spill() == Spill.NONE
+                && table.hasRoom(slot, listed(slot))) {
+            MetOverflow drained = overflows[slot];
+            overflows[slot] = null;
+            listed -= drained.held();
+            drained.forEachHeld(met -> add(slot, met));
         }
     }
 

@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
+import io.annealdb.query.SpillFolder;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MetValuesTest {
+    private static final SeriesKey SERIES = SeriesKey.ofCanonical("m");
+
     private final Random random = new Random(1);
     private final MetValues values = new MetValues(FieldType.INTEGER, true, true);
     private final Map<Long, MetValue> expected = new TreeMap<>();
@@ -24,7 +32,15 @@ class MetValuesTest {
         for (int row = 0; row < rows; row++) {
             long number = random.nextInt(different) * 0x9E3779B97F4A7C15L;
             long time = random.nextInt(1_000);
-            values.addEqual(0, number, null, 1, time, time);
+            SeriesColumns.Column column =
+                    new SeriesColumns.Column(FieldType.INTEGER, new long[] {number}, null, null);
+            values.add(
+                    0,
+                    new SeriesColumns(
+                            SERIES, new long[] {time}, new SeriesColumns.Column[] {column}),
+                    column,
+                    0,
+                    1);
             expected.merge(number, MetValue.once(number, time), (a, b) -> a.and(b, true));
         }
     }
@@ -43,14 +59,28 @@ class MetValuesTest {
     }
 
     @Test
-    void numbersThatRepeatTakeNoMoreHeapAlsoAfterManyThatDidNot() {
+    void listsThatThreadsSpillAtOnceKeepTheirTimes(@TempDir Path folder) {
+        try (Spill spill = new Spill(new SpillFolder(folder, 0), 2_000, () -> 0)) {
+            IntStream.range(0, 4).parallel().forEach(part -> spillAndRead(spill));
+        }
+    }
+
+    private static void spillAndRead(Spill spill) {
+        HeldPoints points = new HeldPoints();
+        for (int number = 1; number < 2_000; number++) {
+            points.add(number, -number, null);
+            points.spillTo(spill);
+        }
+        points.forEach((numbers, times, count) -> assertThat(times[0]).isEqualTo(-numbers[0]));
+    }
+
+    @Test
+    void numbersThatRepeatAreHeldOnceAlsoAfterManyThatDidNot() {
         add(5_000, Integer.MAX_VALUE);
         add(50_000, 2_000);
-        long before = values.heapBytes();
+        long entryBytes = new MetTable(FieldType.INTEGER, true, true).entryBytes();
 
-        add(10_000, 2_000);
-
-        assertThat(values.heapBytes()).isEqualTo(before);
+        assertThat(values.heapBytes()).isEqualTo(entryBytes * expected.size());
         assertThat(values.count(0)).isEqualTo(expected.size());
     }
 }

@@ -9,9 +9,14 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.storage.disk.Directory;
+import io.annealdb.storage.log.LogFormat;
+import io.annealdb.storage.log.RecordFile;
 import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +70,27 @@ class FailedFsyncTest {
         ShardRoot answered = fixture.shard.root();
         fixture.shard.settling().rememberAnswer("ring-1", R, CellSet.NONE, answered);
         assertRootSurvivesACrash(answered);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void aJournalSegmentWhoseNameWasNotDurableDamagesNoShard(long seed) throws IOException {
+        fixture = new Fixture(seed, new TestOptions().manyShards(10_000, 0).build());
+        fixture.store(3);
+        fixture.engine.close();
+        try (Directory.AppendFile segment = fixture.disk.append("journal/000000000003.journal")) {
+            segment.write(ByteBuffer.wrap(RecordFile.header(LogFormat.JOURNAL, 0)));
+            segment.force();
+        }
+        fixture.open();
+
+        fixture.store(300); // too many for the journal
+        fixture.shard.flush();
+
+        fixture.crash();
+
+        fixture.assertHolds();
+        assertThat(fixture.shard.health()).isEqualTo(ShardHealth.WHOLE);
     }
 
     @Test

@@ -114,12 +114,27 @@ public final class Journal implements Closeable {
         if (gone) {
             finds.lost(place(from, 0), "the folder " + FOLDER + " is gone, or an older copy");
         }
+        if (!opened.gone()) {
+            fsyncNames(root);
+        }
         for (ShardLog.Loss loss : opened.losses()) {
             if (!loss.inside() || !finds.withGaps.contains(loss.segment())) {
                 finds.lost(place(loss.segment() + 1, 0), loss.what());
             }
         }
         return new Journal(opened.log(), firstSegment, segmentBytes, finds, gone ? 0 : first);
+    }
+
+    /**
+     * The last process may have failed before its newest segment's name was durable. Manifests are
+     * going to note a place after that segment: if a power cut took it, they would show a loss.
+     */
+    private static void fsyncNames(Directory root) {
+        try {
+            root.forceFolder(FOLDER);
+        } catch (IOException e) {
+            LOG.warn("The fsync of {} has failed; check the disk: {}", FOLDER, e.toString());
+        }
     }
 
     /** What is read on opening, and what is missing between two records. */

@@ -38,26 +38,35 @@ final class SeriesCatalog {
     }
 
     private void forEachSet(Consumer<SeriesSet> question) {
-        List<SeriesFile> files;
-        synchronized (lock) {
-            files = pinned();
-            for (SeriesSet set : numbers.sets()) {
-                if (!(set instanceof SeriesFile)) {
-                    question.accept(set);
+        List<SeriesFile> files = List.of();
+        try {
+            synchronized (lock) {
+                files = pinned();
+                for (SeriesSet set : numbers.sets()) {
+                    if (!(set instanceof SeriesFile)) {
+                        question.accept(set);
+                    }
                 }
             }
-        }
-        try {
             files.forEach(question);
         } finally {
             files.forEach(SeriesFile::unpin);
         }
     }
 
-    /** Files that stay until they are unpinned; to be asked for under the lock. */
+    /**
+     * Files that stay until they are unpinned; to be asked for under the lock.
+     *
+     * @throws ClosedSeriesException if the index is closed
+     */
     List<SeriesFile> pinned() {
         List<SeriesFile> files = numbers.files();
-        files.forEach(SeriesFile::pin);
+        for (int count = 0; count < files.size(); count++) {
+            if (!files.get(count).pinUnlessClosed()) {
+                files.subList(0, count).forEach(SeriesFile::unpin);
+                throw new ClosedSeriesException(files.get(count).path());
+            }
+        }
         return files;
     }
 

@@ -120,6 +120,14 @@ class SeriesPackerTest {
     }
 
     @Test
+    void aReadAfterTheIndexIsClosedFailsAsOneOfADisk() throws IOException {
+        SeriesIndex index = halfGone(10);
+        index.close();
+
+        assertThat(catchThrowable(index::listing)).isInstanceOf(ClosedSeriesException.class);
+    }
+
+    @Test
     @Tag("long")
     void aFileThatTheDiskHasNoRoomForIsPutOff() throws IOException {
         freeBytesMin = 100_000;

@@ -1,6 +1,7 @@
 package io.annealdb.data.influxd;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.List;
 /** Whether two answers say the same: series and rows in the same order, numbers to nine digits. */
 final class AnswerComparison {
     private static final double RELATIVE = 1e-9;
+    private static final int CONTEXT = 120;
     private static final Comparator<JsonNode> BY_TIME =
             Comparator.comparing((JsonNode row) -> row.path(0).asLong())
                     .thenComparing(JsonNode::toString);
@@ -21,6 +23,19 @@ final class AnswerComparison {
 
     static boolean same(String statement, JsonNode one, JsonNode other) {
         return new AnswerComparison(statement.contains("FROM (")).same(one, other);
+    }
+
+    /** Both answers around the first character in which they differ. */
+    static String firstDifference(JsonNode theirs, JsonNode ours) {
+        int offset = Strings.commonPrefix(theirs.toString(), ours.toString()).length();
+        return "%n  influxd: %s%n  ours:    %s"
+                .formatted(around(theirs, offset), around(ours, offset));
+    }
+
+    private static String around(JsonNode answer, int offset) {
+        String text = answer.toString();
+        return text.substring(
+                Math.max(0, offset - CONTEXT), Math.min(text.length(), offset + CONTEXT));
     }
 
     private boolean same(JsonNode one, JsonNode other) {

@@ -29,6 +29,10 @@ final class Influxd implements Closeable {
     }
 
     static Influxd start(Path folder) throws IOException {
+        return start(folder, "inmem");
+    }
+
+    static Influxd start(Path folder, String indexVersion) throws IOException {
         FreePorts ports = new FreePorts(new Random(), Set.of());
         int port = ports.next();
         Path config = folder.resolve("influxdb.conf");
@@ -43,6 +47,7 @@ final class Influxd implements Closeable {
                 dir = "%1$s/data"
                 wal-dir = "%1$s/wal"
                 query-log-enabled = false
+                index-version = "%4$s"
                 [monitor]
                 store-enabled = false
                 [subscriber]
@@ -53,7 +58,7 @@ final class Influxd implements Closeable {
                 bind-address = "127.0.0.1:%3$d"
                 log-enabled = false
                 """
-                        .formatted(folder, ports.next(), port));
+                        .formatted(folder, ports.next(), port, indexVersion));
         Process process =
                 new ProcessBuilder("influxd", "run", "-config", config.toString())
                         .redirectErrorStream(true)

@@ -23,6 +23,18 @@ final class OldAnswers {
                 || statement.contains("percentile(") && !statement.contains("time(");
     }
 
+    /** The same where a subquery may read no point at all, and a bucket very few. */
+    static boolean excuseAmongFewPoints(String statement, JsonNode theirs, JsonNode ours) {
+        return excuse(statement, theirs, ours)
+                || statement.contains("FROM (")
+                        && isEmpty(ours)
+                        && error(theirs).matches("(type error|unsupported).*")
+                // a field keeps its type here after its last value is deleted
+                || isEmpty(theirs) && error(ours).startsWith("type error")
+                // its answer ends at a bucket that has too few values
+                || statement.matches(".*percentile\\([^)]*, 1\\).*");
+    }
+
     private static boolean isEmpty(JsonNode answer) {
         return answer.path("results").path(0).size() == 1;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Points of a schema in line protocol: twenty minutes on both sides of the border of two shard
@@ -21,6 +22,8 @@ final class RandomPoints {
 
     /** So many series may have points without two of one time. */
     private static final int SERIES_MAX = 18;
+
+    private static final int CHURNING_SERIES_MAX = 80;
 
     static final List<String> TAG_VALUES = List.of("a", "b", "c-1", "eu west", "ä=1,x");
 
@@ -50,11 +53,11 @@ final class RandomPoints {
         List<String> lines = new ArrayList<>();
         int series = 0;
         for (Measurement measurement : schema.measurements()) {
-            for (String key : keys(measurement)) {
+            for (String key : keys(measurement, 6)) {
                 long step = SERIES_MAX * (1 + random.nextInt(3));
                 long from = BORDER_S - SPAN_S + series++ % starts;
                 for (long time = from; time < BORDER_S + SPAN_S; time += step) {
-                    String fields = fields(measurement.fields());
+                    String fields = fields(measurement.fields(), true);
                     if (!fields.isEmpty() && random.nextInt(8) > 0) {
                         lines.add(key + " " + fields + " " + time + "000000000");
                     }
@@ -64,9 +67,42 @@ final class RandomPoints {
         return lines;
     }
 
-    private Set<String> keys(Measurement measurement) {
+    /**
+     * Lines in order of time, of many series that come and go, some of them hours earlier. Most
+     * have all fields in each row, as blocks with statistics do. No two have a point at the same
+     * time.
+     */
+    List<String> churningLines(RandomSchema schema) {
+        Map<Long, String> byTime = new TreeMap<>();
+        int series = 0;
+        for (Measurement measurement : schema.measurements()) {
+            for (String key : keys(measurement, CHURNING_SERIES_MAX)) {
+                addLife(key, measurement.fields(), series++, byTime);
+            }
+        }
+        return List.copyOf(byTime.values());
+    }
+
+    private void addLife(
+            String key, Map<String, Type> types, int series, Map<Long, String> byTime) {
+        long hoursBack = random.nextInt(4) == 0 ? random.nextInt(4) : 0;
+        long second = BORDER_S - SPAN_S + random.nextLong(2 * SPAN_S) - 3_600 * hoursBack;
+        boolean sparse = random.nextInt(4) == 0;
+        int changesOneIn = random.nextInt(4) == 0 ? 20 : 1;
+        String fields = fields(types, false);
+        for (int left = 1 + random.nextInt(random.nextBoolean() ? 4 : 60); left > 0; left--) {
+            if (!fields.isEmpty()) {
+                long time = second * 1_000_000_000L + series * 1_000_000L;
+                byTime.put(time, key + " " + fields + " " + time);
+            }
+            fields = random.nextInt(changesOneIn) == 0 ? fields(types, sparse) : fields;
+            second += 1 + random.nextInt(10);
+        }
+    }
+
+    private Set<String> keys(Measurement measurement, int countMax) {
         Set<String> keys = new LinkedHashSet<>();
-        for (int n = measurement.tags().isEmpty() ? 1 : 1 + random.nextInt(6); n > 0; n--) {
+        for (int n = measurement.tags().isEmpty() ? 1 : 1 + random.nextInt(countMax); n > 0; n--) {
             StringBuilder key = new StringBuilder(escaped(measurement.name()));
             for (String tag : measurement.tags().stream().sorted().toList()) {
                 if (random.nextInt(5) > 0) {
@@ -79,11 +115,11 @@ final class RandomPoints {
         return keys;
     }
 
-    private String fields(Map<String, Type> types) {
+    private String fields(Map<String, Type> types, boolean sparse) {
         List<String> fields = new ArrayList<>();
         types.forEach(
                 (name, type) -> {
-                    if (random.nextInt(4) > 0) {
+                    if (!sparse || random.nextInt(4) > 0) {
                         fields.add(escaped(name) + "=" + value(type));
                     }
                 });

@@ -65,6 +65,21 @@ final class RandomShows {
         };
     }
 
+    /** Of any share of a measurement's series and time. */
+    String wideDelete() {
+        Measurement measurement = draw.any(schema.measurements());
+        String from = " FROM " + Draw.quoted(measurement.name()) + " WHERE ";
+        long start = RandomPoints.BORDER_S - RandomPoints.SPAN_S + draw.below(1_000);
+        String times = "time >= %ds AND time < %ds".formatted(start, start + draw.below(500));
+        if (measurement.tags().isEmpty() || draw.oneIn(4)) {
+            return "DELETE" + from + times;
+        }
+        String tags = tagCondition(measurement.tags());
+        return draw.oneIn(2)
+                ? "DROP SERIES" + from + tags
+                : "DELETE" + from + tags + " AND " + times;
+    }
+
     String delete() {
         Measurement measurement = draw.any(schema.measurements());
         String name = Draw.quoted(measurement.name());

@@ -13,6 +13,7 @@ import io.annealdb.points.line.Precision;
 import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.proto.CreateDatabase;
 import io.annealdb.proto.MetaCommand;
+import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
 import io.annealdb.wire.FreePorts;
 import java.io.Closeable;
@@ -134,6 +135,16 @@ public final class RealCluster implements Closeable {
 
     void stop(int number) throws IOException {
         nodes.remove(number).close();
+    }
+
+    public void restart(int number) throws Exception {
+        stop(number);
+        start(number);
+    }
+
+    /** The copies that a node holds. */
+    public List<Shard> copies(int number) {
+        return parts(number).engine().shards();
     }
 
     void createDatabase(String name) throws IOException {

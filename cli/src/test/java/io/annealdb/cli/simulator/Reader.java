@@ -7,6 +7,7 @@ import io.annealdb.image.ShardPlace;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.QueryException;
+import io.annealdb.storage.series.DamagedSeriesException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -63,7 +64,7 @@ final class Reader {
             try {
                 SortedMap<Place, FieldValue> shown = Contents.ifWhole(node, shard);
                 judge("O3: " + node, node, shown, shard::equals, this::hinted);
-            } catch (RefusedException e) {
+            } catch (RefusedException | DamagedSeriesException e) {
                 cluster.world.note(node + " does not let itself be read: " + e.getMessage());
             }
         }

@@ -6,6 +6,7 @@ import io.annealdb.points.FieldValue;
 import io.annealdb.points.ShardId;
 import io.annealdb.repair.job.RepairJob;
 import io.annealdb.repair.job.ShardRepair;
+import io.annealdb.storage.series.DamagedSeriesException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +31,11 @@ final class RingWatch {
         }
     }
 
-    /** Empty if the owner is away, or has not heard yet that it is one. */
+    /** Empty if the owner is away, does not know yet that it is one, or rebuilds a series file. */
     private Optional<SortedMap<Place, FieldValue>> read(SimulatedNode owner) {
         try {
             return owner.up() ? Optional.of(Contents.of(owner, shard())) : Optional.empty();
-        } catch (RefusedException e) {
+        } catch (RefusedException | DamagedSeriesException e) {
             return Optional.empty();
         }
     }

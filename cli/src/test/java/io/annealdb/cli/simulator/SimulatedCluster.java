@@ -29,6 +29,9 @@ import java.util.TreeSet;
 final class SimulatedCluster {
     static final String DATABASE = "sim";
 
+    /** Stories with series files and subcells are those of {@code .ci/small-thresholds}. */
+    private static final int SERIES_ON_HEAP_MAX = Integer.MAX_VALUE;
+
     /** Clients write nothing that is older. */
     private static final Duration RETENTION = Duration.ofDays(52 * 7);
 
@@ -161,7 +164,7 @@ final class SimulatedCluster {
                 segmentBytes,
                 rowsPerBlock,
                 1 << 16,
-                Integer.MAX_VALUE,
+                SERIES_ON_HEAP_MAX,
                 compactAtFiles,
                 mergeBytesMax,
                 EngineOptions.small().flushKeyBytesMax(),

@@ -17,6 +17,8 @@ import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.engine.LocalEngine;
+import io.annealdb.storage.index.ClosedSeriesException;
+import io.annealdb.storage.series.DamagedSeriesException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,8 +185,14 @@ final class SimulatedNode {
         disk.refuseNoFsync();
     }
 
-    /** Whether a failure comes from a full or failing disk, or a system without descriptors. */
+    /**
+     * Whether a failure comes from a full or failing disk, a system without descriptors, or a
+     * series file that is damaged or closed.
+     */
     boolean excuses(Throwable failure) {
+        if (failure instanceof DamagedSeriesException || failure instanceof ClosedSeriesException) {
+            return true;
+        }
         boolean full = false;
         boolean exhausted = false;
         boolean failed = false;

@@ -41,6 +41,9 @@ final class Storm {
     /** For {@link DamagedFile} and {@link DamagedHints}, which come upon some stories. */
     final Chance damage;
 
+    /** For {@link DamagedSeries}, once in a story: a file with two flips may stay damaged. */
+    final Chance series;
+
     /** For {@link FailingFsyncs}, which comes upon some stories. */
     final Chance fsyncs;
 
@@ -71,6 +74,7 @@ final class Storm {
         this.damage = new Chance(Long.rotateLeft(~world.seed, Integer.SIZE));
         this.fsyncs = new Chance(Long.rotateLeft(world.seed, Short.SIZE));
         this.batches = new Chance(Long.rotateLeft(world.seed, Byte.SIZE));
+        this.series = new Chance(Long.rotateLeft(world.seed, Short.SIZE + Byte.SIZE));
         this.damagesFiles = damage.in(0.3);
         this.reader = new Reader(cluster);
         this.plot = plot;
@@ -113,6 +117,9 @@ final class Storm {
         }
         strikeMeta(length);
         startJobsOfManyShards(length);
+        if (plot != Plot.GENTLE && !damagesFiles) {
+            soon(length.dividedBy(2), () -> strikeLater(new DamagedSeries(), series));
+        }
         if (plot != Plot.GENTLE && damage.in(0.4)) {
             strikeLater(new DamagedHints(), damage);
         }

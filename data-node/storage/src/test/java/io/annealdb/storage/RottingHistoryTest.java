@@ -58,6 +58,8 @@ class RottingHistoryTest {
         private final List<Rows> written = new ArrayList<>();
         private final List<Delete> deletes = new ArrayList<>();
 
+        private boolean countsAllLosses = true; // a start begins to count anew
+
         History(long seed) throws IOException {
             fixture =
                     new Fixture(
@@ -110,7 +112,10 @@ class RottingHistoryTest {
                 case 6 -> fixture.scheduler.runAll();
                 case 7 -> fixture.shard.compactFully();
                 case 8 -> TestEngine.opened(fixture.shard).compact();
-                default -> fixture.crash();
+                default -> {
+                    countsAllLosses = fixture.shard.health() == ShardHealth.WHOLE;
+                    fixture.crash();
+                }
             }
         }
 
@@ -135,7 +140,7 @@ class RottingHistoryTest {
                 assertThat(found).isEqualTo(fixture.model.visible());
                 assertThat(root).isEqualTo(fixture.model.root());
             } else {
-                assertThat(fixture.shard.losses()).isPositive();
+                assertThat(fixture.shard.losses()).isGreaterThanOrEqualTo(countsAllLosses ? 1 : 0);
                 assertThat(fixture.shard.trouble()).contains(".block");
                 assertThat(everWritten()).containsAll(found.entrySet());
             }

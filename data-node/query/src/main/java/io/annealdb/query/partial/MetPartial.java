@@ -33,7 +33,7 @@ abstract class MetPartial implements PartialAggregate {
 
     @Override
     public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
-        values.addEqual(slot, column.min(), null, run.rows(), run.minTime(), run.maxTime());
+        values.addEqual(slot, column.min(), run.rows(), run.minTime(), run.maxTime());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns.Column;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ final class MetTable {
 
     private static final int HIT_CREDIT = 32 * ENTRY_CREDIT;
 
+    private final boolean floats;
     private final boolean ascending;
     private final boolean counted;
     private int size;
@@ -54,6 +56,7 @@ final class MetTable {
      */
     MetTable(FieldType type, boolean ascending, boolean counted) {
 
+        this.floats = type == FieldType.FLOAT;
         this.ascending = ascending;
         this.counted = counted;
         this.texts = type == FieldType.STRING ? new byte[8][] : null;
@@ -90,6 +93,31 @@ final class MetTable {
 
     private int newest(int slot) {
         return slot < newest.length ? newest[slot] : NONE;
+    }
+
+    /**
+     * Adds the numbers of rows as long as the slot has them.
+     *
+     * @return the first row with another one, or {@code to}
+     */
+    int addKnown(int slot, long[] times, Column column, int from, int to) {
+        long[] bits = column.bits();
+        int hits = 0;
+        int row = from;
+        for (; row < to; row++) {
+            if (column.has(row)) {
+                int entry = table[place(slot, Values.orderedByValue(floats, bits[row]), null)];
+                if (entry == NONE) {
+                    break;
+                }
+                meet(entry, 1, times[row], times[row]);
+                hits++;
+            }
+        }
+        if (hits > 0) {
+            credits[slot] += (long) hits * HIT_CREDIT;
+        }
+        return row;
     }
 
     /**

@@ -65,24 +65,47 @@ final class MetValues {
         return overflows[slot];
     }
 
-    /** Adds the rows that have a value; equal ones that follow one another at once. */
+    /** Adds the rows that have a value. */
     void add(int slot, SeriesColumns run, Column column, int from, int to) {
-        long[] bits = column.bits();
-        long[] times = run.times();
-        for (int row = from, end; row < to; row = end) {
-            end = row + 1;
+        if (type == FieldType.STRING) {
+            addTexts(slot, run.times(), column, from, to);
+        } else {
+            addNumbers(slot, run.times(), column, from, to);
+            countListedIfRepeating(slot);
+        }
+    }
+
+    private void addTexts(int slot, long[] times, Column column, int from, int to) {
+        for (int row = from; row < to; row++) {
             if (column.has(row)) {
-                long min = times[row];
-                long max = min;
-                for (; end < to && bits[end] == bits[row] && column.has(end); end++) {
-                    min = Math.min(min, times[end]);
-                    max = Math.max(max, times[end]);
-                }
-                byte[] text = type == FieldType.STRING ? column.texts()[(int) bits[row]] : null;
-                addEqual(slot, bits[row], text, end - row, min, max);
+                byte[] text = column.texts()[(int) column.bits()[row]];
+                // The hash is sent with the string: all releases have to compute the same.
+                table.add(slot, Arrays.hashCode(text), text, 1, times[row], times[row]);
             }
         }
-        countListedIfRepeating(slot);
+    }
+
+    private void addNumbers(int slot, long[] times, Column column, int from, int to) {
+        long[] bits = column.bits();
+        for (int row = table.addKnown(slot, times, column, from, to);
+                row < to;
+                row = table.addKnown(slot, times, column, row + 1, to)) {
+            long number = ordered(bits[row]);
+            if (row + 1 < to && bits[row + 1] == bits[row]) { // as of a counter that seldom changes
+                table.add(slot, number, null, 1, times[row], times[row]);
+            } else if (!table.offer(slot, number, times[row])) {
+                list(slot, number, times[row]);
+            }
+        }
+    }
+
+    private long ordered(long bits) {
+        return Values.orderedByValue(type == FieldType.FLOAT, bits);
+    }
+
+    private void list(int slot, long number, long time) {
+        overflow(slot).list(number, time);
+        listed++;
     }
 
     private void countListedIfRepeating(int slot) {
@@ -96,18 +119,15 @@ final class MetValues {
         }
     }
 
-    /**
-     * Adds rows of one value.
-     *
-     * @param text null unless it is a string
-     */
-    void addEqual(int slot, long bits, byte[] text, int rows, long minTime, long maxTime) {
-        // The hash is sent with the string: all releases have to compute the same.
-        long number =
-                text == null
-                        ? Values.orderedByValue(type == FieldType.FLOAT, bits)
-                        : Arrays.hashCode(text);
-        add(slot, number, text, rows, ascending ? minTime : maxTime, ascending ? maxTime : minTime);
+    /** Adds rows of one number. */
+    void addEqual(int slot, long bits, int rows, long minTime, long maxTime) {
+        add(
+                slot,
+                ordered(bits),
+                null,
+                rows,
+                ascending ? minTime : maxTime,
+                ascending ? maxTime : minTime);
     }
 
     private void add(int slot, MetValue met) {
@@ -118,8 +138,7 @@ final class MetValues {
         if (text != null || count > 1) {
             table.add(slot, number, text, count, first, last);
         } else if (!table.offer(slot, number, first)) {
-            overflow(slot).list(number, first);
-            listed++;
+            list(slot, number, first);
         }
     }
 

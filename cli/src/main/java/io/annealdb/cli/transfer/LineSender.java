@@ -3,6 +3,7 @@ package io.annealdb.cli.transfer;
 import com.google.common.util.concurrent.RateLimiter;
 import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
+import io.annealdb.cli.context.HeapAdvice;
 import io.annealdb.points.Rows;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.line.LineBuffer;
@@ -157,6 +158,10 @@ final class LineSender implements PointSink, Closeable {
                     node = send(batch, body, node);
                 } catch (IOException e) {
                     open.fail(e);
+                } catch (OutOfMemoryError e) { // a thread that ended would be waited for for ever
+                    open.fail(new IOException(HeapAdvice.of(e), e));
+                } catch (RuntimeException e) {
+                    open.fail(new IOException("A batch could not be sent: " + e, e));
                 }
                 open.end(batch.number);
             }

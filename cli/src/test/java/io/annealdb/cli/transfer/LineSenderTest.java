@@ -1,6 +1,7 @@
 package io.annealdb.cli.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.annealdb.cli.connect.HttpNodes;
@@ -67,6 +68,15 @@ class LineSenderTest {
             sender.take("db", "", row(1));
             sender.take("db", "", row(2));
             sender.finish();
+        }
+    }
+
+    @Test
+    void aSendingThreadThatFailsEndsTheWaitForItsBatch() throws IOException {
+        InfluxHttp http = new InfluxHttp();
+        try (LineSender sender = new LineSender(http, new HttpNodes(http, List.of()), 1, 0)) {
+            sender.take("db", "", row(1));
+            assertThatThrownBy(sender::finish).hasMessageStartingWith("A batch could not be sent");
         }
     }
 

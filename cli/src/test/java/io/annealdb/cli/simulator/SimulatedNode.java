@@ -187,10 +187,13 @@ final class SimulatedNode {
 
     /**
      * Whether a failure comes from a full or failing disk, a system without descriptors, or a
-     * series file that is damaged or closed.
+     * series file that is closed, or damaged in a story that damages files.
      */
     boolean excuses(Throwable failure) {
-        if (failure instanceof DamagedSeriesException || failure instanceof ClosedSeriesException) {
+        if (failure instanceof DamagedSeriesException) {
+            return world.faults.contains(Fault.FILE_DAMAGED);
+        }
+        if (failure instanceof ClosedSeriesException) {
             return true;
         }
         boolean full = false;
@@ -262,7 +265,6 @@ final class SimulatedNode {
         InstantSource steady = sabotage.steady(() -> DAWN.plusNanos(world.events.now()), clock);
         ClusterTime time = new ClusterTime(clock, steady, offMax);
         Engine engine = LocalEngine.open(storage, folder, steady, born, metrics);
-        engine.awaitNewest();
         Engine watched = sabotage.engine(WatchedStorage.around(engine, this, copies));
         HybridClock hybrid =
                 new HybridClock(

@@ -45,7 +45,7 @@ final class PackSchedule {
 
     /** A pack that a kill has cut off is done again once the start is over. */
     void opened() {
-        if (numbers.newest().weight() > newestMax) {
+        if (numbers.newest().weight() >= newestMax) {
             packLater();
         }
     }

@@ -372,7 +372,8 @@ public final class MetaClient implements MetaService {
                     }
                 };
         ImageRequest request = known.request().setNewerThan(newerThan).build();
-        Channel channel = addresses.all().size() > 1 ? ofWatches.to(address) : channels.to(address);
+        // No wait for a lost node: the caller holds a lock, or starts a node, and tries again.
+        Channel channel = addresses.all().size() > 1 ? ofWatches.at(address) : channels.at(address);
         context.run(() -> MetaGrpc.newStub(channel).watchImage(request, images));
         return () -> {
             if (over.compareAndSet(false, true)) {

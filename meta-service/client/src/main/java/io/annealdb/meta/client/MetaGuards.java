@@ -24,9 +24,18 @@ final class MetaGuards {
         this.probeEvery = probeEvery;
     }
 
+    /** As {@link Channels#to(String)}. */
     Channel to(String address) {
-        return ClientInterceptors.intercept(
-                channels.to(address), guards.computeIfAbsent(address, this::guard));
+        return guarded(channels.to(address), address);
+    }
+
+    /** As {@link Channels#at(String)}. */
+    Channel at(String address) {
+        return guarded(channels.at(address), address);
+    }
+
+    private Channel guarded(Channel channel, String address) {
+        return ClientInterceptors.intercept(channel, guards.computeIfAbsent(address, this::guard));
     }
 
     private LivenessGuard guard(String address) {

@@ -77,10 +77,7 @@ public interface Engine extends Closeable {
     /** Those of {@link #shards} that are not pending; never waits. */
     List<Shard> loadedShards();
 
-    /**
-     * Returns once the newest shards are loaded, which writes and dashboards want first, and those
-     * that are known not to be whole.
-     */
+    /** Returns once the newest shards are loaded, which writes and dashboards want first. */
     void awaitNewest();
 
     /**

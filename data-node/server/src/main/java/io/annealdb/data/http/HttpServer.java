@@ -87,6 +87,16 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
+     * Initialises Jetty's classes, a quarter of a node's start, while another thread opens the
+     * folder and joins. {@link #start} waits for it: threads that enter a cycle of class
+     * initialisers at different classes can deadlock.
+     */
+    public static synchronized void preload() {
+        Server unstarted = new Server();
+        new ServerConnector(unstarted, 1, 1, new HttpConnectionFactory(protocol()));
+    }
+
+    /**
      * Binds the port and serves.
      *
      * @param statistics what {@code /debug/vars} shows
@@ -95,7 +105,7 @@ public final class HttpServer implements AutoCloseable {
      * @param nodeNumber what tells this node's request ids from others'
      * @throws IOException if the port cannot be had; the message is for the operator
      */
-    public static HttpServer start(
+    public static synchronized HttpServer start(
             HttpConfig config,
             ClusterView cluster,
             PointsWriter points,

@@ -186,6 +186,9 @@ public final class LocalReads implements ShardReads {
         if (owner.isEmpty()) {
             throw new NotOwnerException(self, id);
         }
+        if (needed == Needed.CURRENT && shards.isPending(id)) {
+            checkNoHints(id); // a refusal need not wait for the replay of a log
+        }
         try {
             Shard shard = shards.open(image, place.get());
             if (asItIs) {

@@ -92,6 +92,11 @@ public final class OwnedShards {
         return open(image, place, spec(place));
     }
 
+    /** Whether {@link #open} would have to load the shard first. */
+    boolean isPending(ShardId id) {
+        return engine.isPending(id);
+    }
+
     /** As {@link Engine#names}, of shards that were opened. */
     NameSource names(List<ShardId> shards, Runnable progress) throws IOException {
         return engine.names(shards, progress);

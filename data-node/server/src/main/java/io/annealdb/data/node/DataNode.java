@@ -59,6 +59,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -88,7 +89,8 @@ public final class DataNode implements Closeable {
     private DataNode() {}
 
     /**
-     * Starts a node; on return it serves. Waits for meta if the node is new to its cluster.
+     * Starts a node; on return it serves, while it may still replay logs. Waits for meta if the
+     * node is new to its cluster.
      *
      * @param repairs that its console starts
      * @throws StartException if it cannot start: the message is one line for the operator
@@ -145,6 +147,7 @@ public final class DataNode implements Closeable {
                 opened.keep(
                         new ThreadScheduler(
                                 config.node().name(), () -> Runtime.getRuntime().halt(1)));
+        scheduler.execute(HttpServer::preload);
         DiskMonitor diskMonitor = new DiskMonitor(disk, steady, metrics);
         opened.keep(scheduler.every(DiskMonitor.INTERVAL, diskMonitor::check)::cancel);
         Engine engine =
@@ -214,7 +217,6 @@ public final class DataNode implements Closeable {
         opened.keep(() -> finishWrites(config.cluster().writeTimeout()));
         meta.learn(parts.images().image());
         parts.images().onChange(meta::learn);
-        engine.awaitNewest();
         parts.start();
         GrpcPeers peers = (GrpcPeers) parts.peers();
         opened.keep(
@@ -264,10 +266,12 @@ public final class DataNode implements Closeable {
         HttpServer api =
                 ClientSide.serve(
                         around, parts, http, repairs, () -> trouble(disk, scheduler), opened);
+        Listening.log(config.node().name() + " (" + parts.self() + ")", config, http, rpc);
+        Executor afterReplay = afterReplay(engine, scheduler);
         swimStart.ifPresent(
                 prepared -> {
-                    parts.images().onChange(image -> prepared.startIfSeeded(scheduler));
-                    prepared.startIfSeeded(scheduler);
+                    parts.images().onChange(image -> prepared.startIfSeeded(afterReplay));
+                    prepared.startIfSeeded(afterReplay);
                 });
         if (config.cluster().warmsUp()) {
             warmUp(() -> api.requests() + answers.calls(), steady, scheduler);
@@ -278,7 +282,16 @@ public final class DataNode implements Closeable {
                             + " everything, and make himself an admin. Have operators log in:"
                             + " anneal operators --require-login true.");
         }
-        Listening.log(config.node().name() + " (" + parts.self() + ")", config, http, rpc);
+    }
+
+    /** For work that is less urgent than the replay of the newest shards' logs. */
+    private static Executor afterReplay(Engine engine, Scheduler scheduler) {
+        return work ->
+                scheduler.execute(
+                        () -> {
+                            engine.awaitNewest();
+                            work.run();
+                        });
     }
 
     /**

@@ -374,6 +374,7 @@ public final class DataNodeParts implements Closeable {
                 health,
                 watchdog,
                 around.disk()::hangs,
+                around.engine()::isPending,
                 (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
     }
 

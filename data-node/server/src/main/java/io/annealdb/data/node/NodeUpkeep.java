@@ -78,8 +78,13 @@ final class NodeUpkeep implements Closeable {
     }
 
     void start() {
-        around.scheduler().after(UNTIL_SERVING, around.engine()::loadPending);
+        around.scheduler().after(UNTIL_SERVING, this::loadOlderShards);
         tidying = Optional.of(around.scheduler().every(TIDY, this::tidy));
+    }
+
+    private void loadOlderShards() {
+        around.engine().awaitNewest();
+        around.engine().loadPending();
     }
 
     /** Opens, closes and drops shards as an image says. */

@@ -23,19 +23,21 @@ import java.util.function.Predicate;
  * In what order a shard's owners are tried: this node, then its peers, the first of them another
  * one for each shard and each node that asks, so that the load spreads: shards that have the same
  * owners often have numbers with the same remainder. One that leaves comes last: it has to ask meta
- * before it answers. A copy that has a debt comes after those without. Those that do not answer,
- * and this node while its disk hangs, are tried after all others, not left out: one may merely have
- * been slow, and be the only one whose copy is whole. One that is being filled answers no query
- * (rules.md O1).
+ * before it answers. This node comes after its peers while it has yet to replay the shard's log. A
+ * copy that has a debt comes after those without. Those that do not answer, and this node while its
+ * disk hangs, are tried after all others, not left out: one may merely have been slow, and be the
+ * only one whose copy is whole. One that is being filled answers no query (rules.md O1).
  */
 public final class OwnerChoice {
     private final NodeId self;
     private final PeerHealth health;
     private final ReadWatchdog watchdog;
     private final BooleanSupplier ownDiskHangs;
+    private final Predicate<ShardId> ownPending;
     private final BiPredicate<ShardId, NodeId> owed;
 
     /**
+     * @param ownPending whether a read of this node's copy would have to load it first
      * @param owed whether an owner's copy of a shard is known to have a debt
      */
     public OwnerChoice(
@@ -43,11 +45,13 @@ public final class OwnerChoice {
             PeerHealth health,
             ReadWatchdog watchdog,
             BooleanSupplier ownDiskHangs,
+            Predicate<ShardId> ownPending,
             BiPredicate<ShardId, NodeId> owed) {
         this.self = self;
         this.health = health;
         this.watchdog = watchdog;
         this.ownDiskHangs = ownDiskHangs;
+        this.ownPending = ownPending;
         this.owed = owed;
     }
 
@@ -56,7 +60,8 @@ public final class OwnerChoice {
         ReadWatchdog idle =
                 new ReadWatchdog(
                         peer -> 0, health, peer -> new CompletableFuture<>(), new MetricRegistry());
-        return new OwnerChoice(self, health, idle, () -> false, (shard, owner) -> false);
+        return new OwnerChoice(
+                self, health, idle, () -> false, shard -> false, (shard, owner) -> false);
     }
 
     public List<NodeId> order(ShardInfo shard) {
@@ -81,11 +86,10 @@ public final class OwnerChoice {
         if (!peers.isEmpty()) {
             Collections.rotate(peers, (int) ((shard.id().value() + self.value()) % peers.size()));
         }
-        List<NodeId> order = new ArrayList<>();
+        List<NodeId> order = new ArrayList<>(peers);
         if (own) {
-            order.add(self);
+            order.add(ownPending.test(shard.id()) ? peers.size() : 0, self);
         }
-        order.addAll(peers);
         order.addAll(leaving);
         moveToEnd(order, node -> owed.test(shard.id(), node));
         moveToEnd(order, node -> !lives(node));

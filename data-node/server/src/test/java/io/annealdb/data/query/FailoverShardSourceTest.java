@@ -45,7 +45,13 @@ class FailoverShardSourceTest {
     private final ReadWatchdog watchdog =
             new ReadWatchdog(node -> 0, health, node -> probe, metrics);
     private final OwnerChoice choice =
-            new OwnerChoice(new NodeId(9), health, watchdog, () -> false, (shard, owner) -> false);
+            new OwnerChoice(
+                    new NodeId(9),
+                    health,
+                    watchdog,
+                    () -> false,
+                    shard -> false,
+                    (shard, owner) -> false);
     private int waited;
 
     private static FakeCopy copy(int node) {

@@ -24,6 +24,7 @@ class OwnerChoiceTest {
             new GridGeometry(new TimeRange(0, 64_000_000_000L), new HashKey(1, 2));
 
     private boolean ownDiskHangs;
+    private boolean ownPending;
     private final Set<Integer> owed = new HashSet<>();
     private final PeerHealth health = new PeerHealth(new MetricRegistry());
 
@@ -38,6 +39,7 @@ class OwnerChoiceTest {
                         health,
                         null,
                         () -> ownDiskHangs,
+                        id -> ownPending,
                         (id, owner) -> owed.contains(owner.value()))
                 .order(new ShardInfo(new ShardId(shard), owners, GRID, 1)).stream()
                         .map(NodeId::value)
@@ -86,6 +88,16 @@ class OwnerChoiceTest {
         OwnerState serving = OwnerState.SERVING;
         ownDiskHangs = true;
         assertThat(order(2, 4, serving, serving, serving)).containsExactly(1, 3, 2);
+    }
+
+    @Test
+    void aNodeThatReplaysItsLogComesAfterThePeersThatAnswerInFull() {
+        OwnerState serving = OwnerState.SERVING;
+        ownPending = true;
+        assertThat(order(2, 4, serving, serving, serving)).containsExactly(1, 3, 2);
+        owed.add(1);
+        silent(3);
+        assertThat(order(2, 4, serving, serving, serving)).containsExactly(2, 1, 3);
     }
 
     @Test

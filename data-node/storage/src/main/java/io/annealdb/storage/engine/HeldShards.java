@@ -190,7 +190,8 @@ final class HeldShards {
 
     /**
      * At the start: all that are listed are pending, after what unfinished ones have left is gone.
-     * The newest are loaded in the background.
+     * The newest are loaded in the background; those that are not whole, or may not be, before this
+     * returns, since a pending shard is reported as whole.
      */
     void start(Scheduler scheduler) throws IOException {
         try {
@@ -206,6 +207,7 @@ final class HeldShards {
         newest = Set.copyOf(ids.subList(ids.size() - opened, ids.size()));
         pending.load(spec -> journal.mayHaveLost(spec.id()));
         startHelpers(scheduler, Math.min(OPENING_HELPERS, opened), this::isNewest);
+        pending.load(this::isKnownNotWhole);
     }
 
     /** As {@link io.annealdb.storage.Engine#loadPending}. */
@@ -225,7 +227,7 @@ final class HeldShards {
 
     /** As {@link io.annealdb.storage.Engine#awaitNewest}. */
     void awaitNewest() {
-        pending.load(spec -> isNewest(spec) || isKnownNotWhole(spec));
+        pending.load(this::isNewest);
     }
 
     private void startHelpers(Scheduler scheduler, int count, Predicate<ShardSpec> wanted) {

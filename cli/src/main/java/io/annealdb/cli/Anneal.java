@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import io.annealdb.cli.command.RootCommand;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
+import io.annealdb.cli.context.HeapAdvice;
 import io.annealdb.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -12,11 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The {@code anneal} command: wires the world to {@link RootCommand} and exits with its code. */
 public final class Anneal {
+    private static final Set<String> NODE_COMMANDS = Set.of("data", "meta", "dev");
+
     private Anneal() {}
 
     public static void main(String[] arguments) {
@@ -24,6 +28,9 @@ public final class Anneal {
         System.setErr(utf8(FileDescriptor.err));
         System.setProperty("java.util.logging.config.class", NoLog.class.getName());
         configureNetty();
+        if (arguments.length > 0 && NODE_COMMANDS.contains(arguments[0])) {
+            openJarsInBackground();
+        }
         CommandContext context =
                 new CommandContext(
                         Terminal.ofProcess(System.getenv()),
@@ -41,11 +48,19 @@ public final class Anneal {
         try {
             return RootCommand.run(context, arguments);
         } catch (OutOfMemoryError e) {
-            System.err.printf(
-                    "anneal: the command has run out of memory with a heap of %d MiB (%s). Set ANNEAL_COMMAND_HEAP to more, such as 2g, and run it again.%n",
-                    Runtime.getRuntime().maxMemory() >> 20, e.getMessage());
+            System.err.println("anneal: " + HeapAdvice.of(e));
             return ExitCode.FAILED;
         }
+    }
+
+    /**
+     * The first search for a service opens each jar of the class path, a tenth of a node's start.
+     * Classes come from the archive, so the command line is parsed meanwhile.
+     */
+    private static void openJarsInBackground() {
+        Thread opener = new Thread(() -> ClassLoader.getSystemResource("no/such/file"), "jars");
+        opener.setDaemon(true);
+        opener.start();
     }
 
     /** There are three copies of it: gRPC's, Ratis's and that of gossip. */

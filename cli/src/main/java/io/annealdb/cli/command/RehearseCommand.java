@@ -64,9 +64,18 @@ final class RehearseCommand implements Callable<Integer> {
         if (meta.isPresent()) {
             runCommands(meta.get(), tls);
         } else {
+            parseNodeCommands();
             Rehearsal.run(context, this::startCommands);
         }
         return ExitCode.DONE;
+    }
+
+    /** A node that loads a class from outside the archive waits until jars have been opened. */
+    private void parseNodeCommands() {
+        for (String command : List.of("data", "meta", "dev")) {
+            String[] line = {command, "--set", "key=value", "--help"};
+            RootCommand.commandLine(context, line).parseArgs(line);
+        }
     }
 
     private void startCommands(String address, Path certificates) throws IOException {

@@ -8,15 +8,24 @@ import io.annealdb.cli.connect.Login;
 import io.annealdb.cli.context.CommandContext;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Starts the planned nodes: new ones in an order in which data-i gets the number i, those that have
  * joined before beside meta.
  */
 public final class DevCluster implements Closeable {
+    /** So many are busy with the start of a data node and its compilers. */
+    private static final int FEW_CORES = 2;
+
+    /** Bounded, since a data node that has lost a file of its own may need meta to start. */
+    private static final Duration HEAD_START = Duration.ofSeconds(3);
+
     private final DevPlan plan;
     private final DevNodes nodes;
     private final ClusterConnection connection;
@@ -46,6 +55,9 @@ public final class DevCluster implements Closeable {
                         .filter(DevNode::hasJoined)
                         .map(this::startBesideMeta)
                         .toList();
+        if (Runtime.getRuntime().availableProcessors() <= FEW_CORES) {
+            awaitBriefly(known);
+        }
         for (DevNode meta : plan.metas()) {
             nodes.start(meta);
         }
@@ -75,6 +87,20 @@ public final class DevCluster implements Closeable {
                         });
         new Thread(start, data.name() + "-start").start();
         return start;
+    }
+
+    /** A failure is left to {@link #ended}. */
+    private static void awaitBriefly(List<FutureTask<Void>> starts) throws IOException {
+        try {
+            for (FutureTask<Void> start : starts) {
+                start.get(HEAD_START.toMillis() / starts.size(), TimeUnit.MILLISECONDS);
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            return;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while nodes were starting", e);
+        }
     }
 
     private static void ended(FutureTask<Void> start) throws IOException {

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The newest image on disk: one whole, and what has changed since, so that a change costs what it
- * weighs. Once the changes outweigh the image, a new file takes the place of the old one.
+ * weighs. Once the changes outweigh the image, or would take a start longer to apply than it takes
+ * to read the image, a new file takes the place of the old one.
  *
  * <pre>
  *   image.log   header │ image │ change │ change │ …
@@ -43,6 +44,12 @@ final class KeptImage implements Closeable {
     /** Changes of a small image are cheaper than a new file, up to here. */
     private static final long CHANGES_BYTES_LEAST = 64 << 10;
 
+    /** A start applies a change in about the time in which it reads so much of an image. */
+    private static final long IMAGE_BYTES_PER_CHANGE = 4 << 10;
+
+    /** So many changes are kept however small the image is. */
+    private static final int CHANGES_LEAST = 32;
+
     private static final Logger LOG = LoggerFactory.getLogger(KeptImage.class);
 
     private final Directory directory;
@@ -56,6 +63,7 @@ final class KeptImage implements Closeable {
     /** Where the changes begin in it. */
     private long changesFrom;
 
+    private int changes;
     private boolean closed;
 
     private KeptImage(Directory directory, ClusterImage image) {
@@ -152,14 +160,19 @@ final class KeptImage implements Closeable {
                 byte[] change = newest.changeSince(image).toByteArray();
                 log.force(log.append(RecordFile.record(CHANGE, change)));
                 image = newest;
+                changes++;
             }
             // It may be given twice: it is there before its listeners have taken it.
-            if (newest == image
-                    && log.size() - changesFrom <= Math.max(changesFrom, CHANGES_BYTES_LEAST)) {
+            if (newest == image && !isOutgrown()) {
                 return;
             }
         }
         keepWhole(newest);
+    }
+
+    private boolean isOutgrown() {
+        return log.size() - changesFrom > Math.max(changesFrom, CHANGES_BYTES_LEAST)
+                || changes > Math.max(changesFrom / IMAGE_BYTES_PER_CHANGE, CHANGES_LEAST);
     }
 
     /** Puts a new file in the place of the old one, which counts, and takes changes, until then. */
@@ -180,6 +193,7 @@ final class KeptImage implements Closeable {
         }
         image = newest;
         changesFrom = fresh.size();
+        changes = 0;
         directory.remove(WHOLE_FILE);
     }
 

@@ -14,6 +14,7 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.log.ChecksummedFile;
 import io.annealdb.storage.log.LogFormat;
+import io.annealdb.storage.log.RecordScan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +138,24 @@ class KeptImageTest {
             kept.keep(image);
             assertThat(disk.sizeOf(KeptImage.FILE)).isLessThan(80_000);
         }
+        assertThat(KeptImage.open(disk).image()).isEqualTo(image);
+    }
+
+    @Test
+    void aStartAppliesFewChangesToASmallImage() throws IOException {
+        KeptImage kept = KeptImage.open(disk);
+        ClusterImage image = cluster();
+        for (int group = 0; group < 110; group++) {
+            image = withGroups(image, group, group + 1);
+            kept.keep(image);
+        }
+        List<Integer> records = new ArrayList<>();
+        RecordScan.scan(
+                disk,
+                KeptImage.FILE,
+                new LogFormat("ANIL", 1),
+                (kind, payload, position) -> records.add(kind));
+        assertThat(records).hasSizeBetween(2, 33);
         assertThat(KeptImage.open(disk).image()).isEqualTo(image);
     }
 

@@ -6,6 +6,7 @@ import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.connect.HostPort;
 import io.annealdb.cli.connect.Login;
 import io.annealdb.cli.context.CommandContext;
+import io.annealdb.data.node.DataNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,9 +21,6 @@ import java.util.concurrent.TimeoutException;
  * joined before beside meta.
  */
 public final class DevCluster implements Closeable {
-    /** So many are busy with the start of a data node and its compilers. */
-    private static final int FEW_CORES = 2;
-
     /** Bounded, since a data node that has lost a file of its own may need meta to start. */
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
@@ -55,7 +53,7 @@ public final class DevCluster implements Closeable {
                         .filter(DevNode::hasJoined)
                         .map(this::startBesideMeta)
                         .toList();
-        if (Runtime.getRuntime().availableProcessors() <= FEW_CORES) {
+        if (!DataNode.hasCoresToSpare()) {
             awaitBriefly(known);
         }
         for (DevNode meta : plan.metas()) {

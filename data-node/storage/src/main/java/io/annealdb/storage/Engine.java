@@ -77,7 +77,10 @@ public interface Engine extends Closeable {
     /** Those of {@link #shards} that are not pending; never waits. */
     List<Shard> loadedShards();
 
-    /** Returns once the newest shards are loaded, which writes and dashboards want first. */
+    /** Has the newest shards loaded in the background: writes and dashboards want them first. */
+    void loadNewest();
+
+    /** Returns once the newest shards are loaded; it loads those that no thread has begun. */
     void awaitNewest();
 
     /**

@@ -154,6 +154,9 @@ public final class DataNode implements Closeable {
                 LocalEngine.open(
                         engineOptions(config.data()), directory, steady, scheduler, metrics);
         Closeable engineUntilParts = opened.keep(engine);
+        if (hasCoresToSpare()) {
+            engine.loadNewest();
+        }
         HybridClock hybrid =
                 new HybridClock(
                         clock,
@@ -267,6 +270,9 @@ public final class DataNode implements Closeable {
                 ClientSide.serve(
                         around, parts, http, repairs, () -> trouble(disk, scheduler), opened);
         Listening.log(config.node().name() + " (" + parts.self() + ")", config, http, rpc);
+        if (!hasCoresToSpare()) {
+            engine.loadNewest();
+        }
         Executor afterReplay = afterReplay(engine, scheduler);
         swimStart.ifPresent(
                 prepared -> {
@@ -282,6 +288,14 @@ public final class DataNode implements Closeable {
                             + " everything, and make himself an admin. Have operators log in:"
                             + " anneal operators --require-login true.");
         }
+    }
+
+    /**
+     * Whether other work can run beside a start without delaying it: a start and the JVM's
+     * compilers keep two cores busy.
+     */
+    public static boolean hasCoresToSpare() {
+        return Runtime.getRuntime().availableProcessors() > 2;
     }
 
     /** For work that is less urgent than the replay of the newest shards' logs. */

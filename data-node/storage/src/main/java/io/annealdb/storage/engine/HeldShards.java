@@ -190,10 +190,10 @@ final class HeldShards {
 
     /**
      * At the start: all that are listed are pending, after what unfinished ones have left is gone.
-     * The newest are loaded in the background; those that are not whole, or may not be, before this
-     * returns, since a pending shard is reported as whole.
+     * Those that are not whole, or may not be, are loaded at once: a pending shard is reported as
+     * whole.
      */
-    void start(Scheduler scheduler) throws IOException {
+    void start() throws IOException {
         try {
             unlisted.sweep(list.entries());
         } catch (IOException e) {
@@ -205,9 +205,12 @@ final class HeldShards {
         entries.forEach(pending::add);
         int opened = Math.min(ids.size(), Math.min(OPENED_AT_START, options.openShardsMax()));
         newest = Set.copyOf(ids.subList(ids.size() - opened, ids.size()));
-        pending.load(spec -> journal.mayHaveLost(spec.id()));
-        startHelpers(scheduler, Math.min(OPENING_HELPERS, opened), this::isNewest);
-        pending.load(this::isKnownNotWhole);
+        pending.load(spec -> journal.mayHaveLost(spec.id()) || isKnownNotWhole(spec));
+    }
+
+    /** As {@link io.annealdb.storage.Engine#loadNewest}. */
+    void loadNewest(Scheduler scheduler) {
+        startHelpers(scheduler, Math.min(OPENING_HELPERS, newest.size()), this::isNewest);
     }
 
     /** As {@link io.annealdb.storage.Engine#loadPending}. */

@@ -247,7 +247,7 @@ public final class LocalEngine implements Engine {
     }
 
     private void start() throws IOException {
-        shards.start(scheduler);
+        shards.start();
         rests = scheduler.every(IdleShards.LOOK_EVERY, this::letRest);
         seriesSweeps = scheduler.every(SeriesSweep.INTERVAL, this::sweepSeriesIfDue);
         if (options.limits().freeBytesMin() > 0) {
@@ -366,6 +366,11 @@ public final class LocalEngine implements Engine {
     @Override
     public List<Shard> loadedShards() {
         return List.copyOf(shards.loaded());
+    }
+
+    @Override
+    public void loadNewest() {
+        shards.loadNewest(scheduler);
     }
 
     @Override

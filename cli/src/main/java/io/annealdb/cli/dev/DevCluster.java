@@ -10,6 +10,7 @@ import io.annealdb.data.node.DataNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -27,6 +28,7 @@ public final class DevCluster implements Closeable {
     private final DevPlan plan;
     private final DevNodes nodes;
     private final ClusterConnection connection;
+    private final InstantSource clock;
     private final Readiness readiness;
 
     public DevCluster(CommandContext context, DevPlan plan, DevNodes nodes) {
@@ -39,7 +41,8 @@ public final class DevCluster implements Closeable {
                         context,
                         new Caller(plan.certificates(), Login.unasked(context.environment())),
                         metas);
-        this.readiness = new Readiness(connection, nodes, context.clock());
+        this.clock = context.clock();
+        this.readiness = new Readiness(connection, nodes, clock);
     }
 
     /**
@@ -88,10 +91,11 @@ public final class DevCluster implements Closeable {
     }
 
     /** A failure is left to {@link #ended}. */
-    private static void awaitBriefly(List<FutureTask<Void>> starts) throws IOException {
+    private void awaitBriefly(List<FutureTask<Void>> starts) throws IOException {
+        long endMillis = clock.millis() + HEAD_START.toMillis();
         try {
             for (FutureTask<Void> start : starts) {
-                start.get(HEAD_START.toMillis() / starts.size(), TimeUnit.MILLISECONDS);
+                start.get(endMillis - clock.millis(), TimeUnit.MILLISECONDS);
             }
         } catch (ExecutionException | TimeoutException e) {
             return;

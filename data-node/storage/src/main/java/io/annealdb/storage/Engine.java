@@ -80,6 +80,9 @@ public interface Engine extends Closeable {
     /** Has the newest shards loaded in the background: writes and dashboards want them first. */
     void loadNewest();
 
+    /** Whether {@link #awaitNewest} would wait. */
+    boolean isNewestPending();
+
     /** Returns once the newest shards are loaded; it loads those that no thread has begun. */
     void awaitNewest();
 

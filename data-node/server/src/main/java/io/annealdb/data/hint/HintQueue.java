@@ -68,7 +68,7 @@ final class HintQueue implements Closeable {
     private final DamageListener damage;
     private final HintSegments segments;
     private HintHead head; // the oldest segment's hints; null until one is wanted
-    private long bytes;
+    private volatile long bytes; // changed under the lock
     private long points;
 
     private HintQueue(
@@ -368,6 +368,10 @@ final class HintQueue implements Closeable {
     /** Bytes that wait; above 0 exactly while something does. */
     synchronized long bytes() {
         return bytes;
+    }
+
+    boolean hasHints() {
+        return bytes > 0;
     }
 
     synchronized long points() {

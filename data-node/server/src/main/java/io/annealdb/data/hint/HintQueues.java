@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,8 @@ public final class HintQueues implements Closeable {
     private final ClusterView cluster;
     private final DebtLedger debts;
     private final InstantSource clock;
-    private final Map<NodeId, HintQueue> queues = new TreeMap<>(); // guarded by itself
+    private final Map<NodeId, HintQueue> queues =
+            new ConcurrentSkipListMap<>(); // changed under its lock
     private final MetricRegistry metrics;
     private final AsideHints aside;
     private final HintQueue unassigned;
@@ -230,6 +232,12 @@ public final class HintQueues implements Closeable {
                     ? new HintsWaiting(0, 0)
                     : new HintsWaiting(known.bytes(), known.points());
         }
+    }
+
+    /** Whether any hint waits for a node. Takes no lock: one may be held while the disk hangs. */
+    public boolean hasHintsFor(NodeId node) {
+        HintQueue known = queues.get(node);
+        return known != null && known.hasHints();
     }
 
     /**

@@ -156,7 +156,10 @@ final class ClientSide {
                         health(
                                 trouble,
                                 parts,
-                                new CatchUp(parts::hintHolders, around.steady()::millis)),
+                                new CatchUp(
+                                        parts.engine()::isNewestPending,
+                                        parts::hintHolders,
+                                        around.steady()::millis)),
                         new Console(
                                 new LiveCluster(
                                         parts.self(),

@@ -374,7 +374,7 @@ public final class DataNodeParts implements Closeable {
                 health,
                 watchdog,
                 around.disk()::hangs,
-                around.engine()::isPending,
+                shard -> around.engine().isPending(shard) || writes.queues.hasHintsFor(self()),
                 (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
     }
 

@@ -101,6 +101,7 @@ final class WriteParts implements Closeable {
                         peers,
                         health,
                         around.disk()::hangs,
+                        around.engine()::isPending,
                         watch::lookBriefly,
                         new PendingCalls(config.cluster().writesPendingMax(), PENDING_BYTES_MAX),
                         around.scheduler()::beside);

@@ -12,6 +12,7 @@ import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.data.peer.ShardWrite;
 import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ShardId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -34,11 +36,13 @@ public final class OwnerLink {
     private final Peers peers;
     private final PeerHealth health;
     private final BooleanSupplier ownDiskHangs;
+    private final Predicate<ShardId> ownPending;
     private final Function<NodeId, CompletableFuture<Void>> look;
     private final PendingCalls pending;
     private final OwnWrites ownWrites;
 
     /**
+     * @param ownPending whether this node has yet to replay the log of its copy
      * @param look ends when it is known anew whether a peer that counted as away is back
      * @param threads run what may take as long as a disk
      */
@@ -48,6 +52,7 @@ public final class OwnerLink {
             Peers peers,
             PeerHealth health,
             BooleanSupplier ownDiskHangs,
+            Predicate<ShardId> ownPending,
             Function<NodeId, CompletableFuture<Void>> look,
             PendingCalls pending,
             Executor threads) {
@@ -56,6 +61,7 @@ public final class OwnerLink {
         this.peers = peers;
         this.health = health;
         this.ownDiskHangs = ownDiskHangs;
+        this.ownPending = ownPending;
         this.look = look;
         this.pending = pending;
         this.ownWrites = new OwnWrites(own, threads);
@@ -78,16 +84,24 @@ public final class OwnerLink {
     /**
      * Stores in this node's own copy, beside the caller, who may do without it where others store
      * the write. Where much waits for this node's disk already the caller waits too, unless the
-     * disk hangs: then the copy goes without.
+     * disk hangs or the copy is pending: then it goes without.
      */
     CompletableFuture<ReplicaReply> sendBeside(ShardWrite write) {
         Optional<CompletableFuture<ReplicaReply>> taken = ownWrites.storeBeside(write);
         if (taken.isPresent()) {
             return taken.get().exceptionallyCompose(this::ownFailure);
         }
-        return ownDiskHangs()
-                ? failed(self, Kind.NOT_SENT, "its disk hangs, and much waits for it already")
+        if (ownDiskHangs()) {
+            return failed(self, Kind.NOT_SENT, "its disk hangs, and much waits for it already");
+        }
+        return isOwnPending(write.shard())
+                ? failed(self, Kind.NOT_SENT, "it replays its log, and much waits for it already")
                 : send(self, write);
+    }
+
+    /** Whether writes to this node's own copy wait for the replay of its log. */
+    boolean isOwnPending(ShardId shard) {
+        return ownPending.test(shard);
     }
 
     /** Whether this node's own copies are to be done without, where that is possible. */

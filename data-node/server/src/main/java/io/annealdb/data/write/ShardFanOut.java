@@ -239,6 +239,9 @@ final class ShardFanOut {
     private void conclude() {
         phase = Phase.CONCLUDING;
         boolean reached = reached();
+        if (reached) {
+            giveUpOnPendingCopy();
+        }
         boolean hintsSuffice = level == Consistency.ANY && !sender.isShadowed();
         boolean hintsAcknowledge =
                 hintsSuffice
@@ -259,6 +262,20 @@ final class ShardFanOut {
                     boolean enough = reached || hintsSuffice && hints.hinted();
                     events.decide(() -> answer(missed, allNoted, enough));
                 });
+    }
+
+    /**
+     * The replay of a log can take many seconds, and the disk takes hints meanwhile: rows that only
+     * waited in memory would be missing from this node's copy after another crash.
+     */
+    private void giveUpOnPendingCopy() {
+        for (OwnerProgress owner : owners.all()) {
+            if (sender.isUnderWayHere(owner)
+                    && means.link().isOwnPending(owners.shard().id())
+                    && !means.link().ownDiskHangs()) {
+                owner.timedOut();
+            }
+        }
     }
 
     /** The stamp is not over before the client has its answer. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class CatchUpTest {
     private List<String> holders = List.of("data-2");
     private long millis;
-    private final CatchUp catchUp = new CatchUp(() -> holders, () -> millis);
+    private final CatchUp catchUp = new CatchUp(() -> false, () -> holders, () -> millis);
 
     @Test
     void itIsPendingWhileALivePeerHoldsHints() {

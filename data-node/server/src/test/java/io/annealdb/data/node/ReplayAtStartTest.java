@@ -42,8 +42,13 @@ class ReplayAtStartTest {
                     .isInstanceOf(WriteOutcome.Written.class);
             assertThat(cluster.query(1, COUNT)).endsWith(",2]]}]}]}\n");
             assertThat(cluster.parts(1).engine().pendingCount()).isEqualTo(1);
+            assertThat(cluster.parts(1).calls().hintsFor(cluster.node(1).id()).points())
+                    .as("kept on disk, should the node die again")
+                    .isOne();
 
             cluster.disk(1).recover();
+            await().atMost(PATIENCE).until(() -> cluster.parts(1).engine().pendingCount() == 0);
+            assertThat(cluster.query(1, COUNT)).endsWith(",2]]}]}]}\n");
             await().atMost(PATIENCE).until(() -> cluster.values(1).size() == 2);
         }
     }
@@ -84,6 +89,7 @@ class ReplayAtStartTest {
 
             assertThat(cluster.query(1, "SELECT v FROM other..m")).endsWith(",7]]}]}]}\n");
             assertThat(cluster.get(1, "/health")).contains("\"pass\"");
+            assertThat(cluster.get(1, "/health?caught-up=true")).contains("replaying the logs");
             assertThat(cluster.get(1, "/metrics")).contains("storage_shards_pending 1");
             assertThat(waiting).isNotDone();
 

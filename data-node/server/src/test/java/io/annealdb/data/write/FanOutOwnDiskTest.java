@@ -46,6 +46,27 @@ class FanOutOwnDiskTest extends FanOutScene {
     }
 
     @Test
+    void aCopyThatReplaysItsLogGetsAHintBeforeTheAcknowledgement() {
+        scene.coordinatedBy(1).peers.storing(2, 3);
+        scene.ownPending = true;
+        CompletableFuture<Result> written = write(Consistency.QUORUM);
+        assertThat(written).as("a short replay needs no hint").isNotDone();
+        scene.time.pass(Duration.ofMillis(500));
+        assertThat(written).isCompletedWithValue(ACKNOWLEDGED);
+        assertThat(scene.kept).containsExactly(new KeptWrite(1, 2, false));
+        assertThat(scene.allIsOver()).isTrue();
+    }
+
+    @Test
+    void whatIsTooMuchToWaitForAReplayIsHinted() {
+        scene.coordinatedBy(1).peers.storing(2, 3);
+        scene.ownPending = true;
+        Rows rows = texts(33, 1 << 20);
+        assertThat(scene.write(Consistency.QUORUM, rows)).isCompletedWithValue(ACKNOWLEDGED);
+        assertThat(scene.kept).containsExactly(new KeptWrite(1, 33, false));
+    }
+
+    @Test
     void aLevelThatNeedsADiskThatHangsFailsInTime() {
         scene.coordinatedBy(1).peers.storing(2, 3);
         scene.diskHangs = true;

@@ -76,6 +76,8 @@ final class WriteScene {
     /** Whether the disk of a coordinator that is an owner hangs. */
     boolean diskHangs;
 
+    boolean ownPending;
+
     final PeerHealth health = new PeerHealth(new MetricRegistry());
     final Set<NodeId> backUnnoticed = new HashSet<>();
 
@@ -248,6 +250,7 @@ final class WriteScene {
                         peers,
                         health,
                         () -> diskHangs,
+                        shard -> ownPending,
                         this::look,
                         new PendingCalls(100, Long.MAX_VALUE),
                         ownDisk::add);

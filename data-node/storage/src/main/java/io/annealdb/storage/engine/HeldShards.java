@@ -218,6 +218,10 @@ final class HeldShards {
         startHelpers(scheduler, Math.min(OPENING_HELPERS, pending.size()), spec -> true);
     }
 
+    boolean isNewestPending() {
+        return newest.stream().anyMatch(this::isPending);
+    }
+
     private boolean isNewest(ShardSpec spec) {
         return newest.contains(spec.id());
     }

@@ -374,6 +374,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public boolean isNewestPending() {
+        return shards.isNewestPending();
+    }
+
+    @Override
     public void awaitNewest() {
         shards.awaitNewest();
         caches.flushIfFull();

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.MapMaker;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
 import java.util.HashMap;
@@ -21,6 +22,13 @@ final class KnownFields {
     private static final int MEASUREMENT_BYTES = 512;
 
     private final Cache<String, OfMeasurement> measurements;
+
+    /**
+     * By identity: the kept copy that a map of an answer was last found equal to. The shards of a
+     * node answer with the same map, so it is compared once, however many fields it has.
+     */
+    private final Map<Map<String, Set<FieldType>>, Map<String, Set<FieldType>>> keptAs =
+            new MapMaker().weakKeys().weakValues().makeMap();
 
     KnownFields(long bytesMax) {
         measurements =
@@ -61,7 +69,7 @@ final class KnownFields {
         }
 
         /**
-         * Remembers what an answer says of fields and tags.
+         * Remembers what an answer says of fields and tags; its map of fields must never change.
          *
          * @return the same answer with those that are kept, which compare by identity
          */
@@ -70,8 +78,18 @@ final class KnownFields {
             return question.withColumns(
                     answer,
                     new Question.MeasurementColumns(
-                            fields.put(shard, now.fields()),
+                            noteFields(shard, now.fields()),
                             question.tags() ? tags.put(shard, now.tags()) : now.tags()));
+        }
+
+        private Map<String, Set<FieldType>> noteFields(
+                long shard, Map<String, Set<FieldType>> answered) {
+            Map<String, Set<FieldType>> kept = keptAs.get(answered);
+            if (kept == null || kept != fields.shards.get(shard)) {
+                kept = fields.put(shard, answered);
+                keptAs.put(answered, kept);
+            }
+            return kept;
         }
 
         /** Has it weighed again, if its size has changed. */

@@ -3,7 +3,9 @@ package io.annealdb.query.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
+import java.util.AbstractMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,31 @@ class KnownFieldsTest {
             note("m" + measurement, 156, 50);
         }
         assertThat(known.of("m0").fields(FIRST)).contains(fields(50));
+    }
+
+    @Test
+    void aMapThatWasSeenIsNotComparedAgainAndAnotherOneIs() {
+        int[] reads = {0};
+        Map<String, Set<FieldType>> plain = fields(50);
+        Map<String, Set<FieldType>> counting =
+                new AbstractMap<>() {
+                    @Override
+                    public Set<Entry<String, Set<FieldType>>> entrySet() {
+                        reads[0]++;
+                        return plain.entrySet();
+                    }
+                };
+        Question.Fields question = new Question.Fields("m");
+        KnownFields.OfMeasurement noted = known.of("m");
+        List.of(1, 2).forEach(shard -> noted.note(shard, question, counting));
+        reads[0] = 0;
+
+        List.of(1, 2).forEach(shard -> noted.note(shard, question, counting));
+        assertThat(reads[0]).isZero();
+
+        assertThat(noted.note(1, question, fields(51))).hasSize(51);
+        assertThat(noted.note(1, question, counting)).isEqualTo(plain);
+        assertThat(noted.fields(1)).contains(plain);
     }
 
     @Test

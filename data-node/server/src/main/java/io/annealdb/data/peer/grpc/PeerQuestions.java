@@ -13,8 +13,6 @@ import io.annealdb.points.ScannedNames;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.ShardId;
-import io.annealdb.points.codec.MalformedException;
-import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.PlannedReply;
@@ -31,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -237,13 +234,13 @@ final class PeerQuestions {
                                                     peer, shards, planned, sent, reading));
         }
         if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
-            ShortQuestion message =
-                    ShortQuestion.newBuilder()
-                            .setNames(QuestionMessages.encode(shards, question))
-                            .build();
+            NamesCall<A> names = new NamesCall<>(shards, question, fields);
+            ShortQuestion message = ShortQuestion.newBuilder().setNames(names.request()).build();
             BiConsumer<ShortAnswer, Answers<A>> reading =
-                    (answer, answers) ->
-                            answer.getNamesList().forEach(reader(question, shards.size(), answers));
+                    (answer, answers) -> {
+                        answer.getNamesList().forEach(each -> names.take(each, node, answers));
+                        names.end();
+                    };
             return call.apply(message.toByteArray())
                     .map(sent -> new SentQuestion<>(peer, shards, question, sent, reading));
         }
@@ -279,12 +276,12 @@ final class PeerQuestions {
      */
     private <A> boolean askTogether(
             List<ShardId> shards, Question<A> question, Answers<A> answers) {
-        NamesOfShardsRequest request = QuestionMessages.encode(shards, question);
-        try (RemoteScan replies = RemoteScan.start(node, peer.channel(), request)) {
-            Consumer<ShardNames> reader = reader(question, shards.size(), answers);
+        NamesCall<A> call = new NamesCall<>(shards, question, fields);
+        try (RemoteScan replies = RemoteScan.start(node, peer.channel(), call.request())) {
             while (replies.hasNext()) {
-                reader.accept(ShardNames.parseFrom(replies.nextBytes()));
+                call.take(ShardNames.parseFrom(replies.nextBytes()), node, answers);
             }
+            call.end();
             return true;
         } catch (InvalidProtocolBufferException e) {
             throw Failures.peer(node, e);
@@ -294,33 +291,6 @@ final class PeerQuestions {
                 throw e;
             }
             return false;
-        }
-    }
-
-    /** Takes the answers of one reply, in their order. */
-    private <A> Consumer<ShardNames> reader(Question<A> question, int shards, Answers<A> answers) {
-        SharedColumns.Receiver columns = new SharedColumns.Receiver();
-        return reply -> take(reply, question, shards, columns, answers);
-    }
-
-    private <A> void take(
-            ShardNames reply,
-            Question<A> question,
-            int shards,
-            SharedColumns.Receiver columns,
-            Answers<A> answers) {
-        ShardId shard = new ShardId(reply.getShardId());
-        if (reply.getFailure() == 0) {
-            A answer;
-            try {
-                A sent = QuestionMessages.decodeAnswer(question, reply.getNames(), shards);
-                answer = columns.complete(question, sent, reply);
-            } catch (MalformedException e) {
-                throw Failures.peer(node, e);
-            }
-            answers.answered(shard, answer);
-        } else {
-            answers.refused(shard, Failures.peer(node, reply.getFailure(), reply.getWhy()));
         }
     }
 

@@ -221,11 +221,11 @@ final class QuestionMessages {
         return out.build();
     }
 
-    static NamesOfShardsRequest encode(List<ShardId> shards, Question<?> question) {
+    static NamesOfShardsRequest.Builder encode(List<ShardId> shards, Question<?> question) {
         NamesOfShardsRequest.Builder out = NamesOfShardsRequest.newBuilder();
         shards.forEach(shard -> out.addShardIds(shard.value()));
         encode(unwrapped(question), out.getNamesBuilder());
-        return out.setMerged(question instanceof Question.Merged).setSharesColumns(true).build();
+        return out.setMerged(question instanceof Question.Merged).setSharesColumns(true);
     }
 
     /** What is asked of each shard, whether answers may be merged or not. */

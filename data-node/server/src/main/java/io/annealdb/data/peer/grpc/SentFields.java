@@ -2,10 +2,14 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.MapMaker;
 import io.annealdb.points.FieldType;
+import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.PlannedRequest;
+import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShardTotals;
-import java.util.HashMap;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.Question.MeasurementColumns;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +30,10 @@ final class SentFields {
                     .weigher((Map<String, Set<FieldType>> fields, Long number) -> 1 + fields.size())
                     .build();
 
+    /** The same by identity, without a comparison of fields: shards share immutable maps. */
+    private final Map<Map<String, Set<FieldType>>, Long> ofInstances =
+            new MapMaker().weakKeys().makeMap();
+
     /**
      * @param unused numbers that are positive, and never the same twice, in this process or another
      */
@@ -34,6 +42,10 @@ final class SentFields {
     }
 
     private long numberOf(Map<String, Set<FieldType>> fields) {
+        return ofInstances.computeIfAbsent(fields, this::numberOfEqual);
+    }
+
+    private long numberOfEqual(Map<String, Set<FieldType>> fields) {
         Long number = numbers.getIfPresent(fields);
         if (number == null) {
             number = unused.getAsLong();
@@ -46,13 +58,29 @@ final class SentFields {
         return new Reply(request);
     }
 
+    /**
+     * Names the fields of a shard's answer by their number, for a caller that takes numbers.
+     *
+     * @return the answer as it is to be sent: without its fields if the caller has them
+     */
+    <A> A leaveOutKnown(
+            NamesOfShardsRequest request, Question<A> question, A answer, ShardNames.Builder out) {
+        if (!request.hasKnown()
+                || out.getColumnsAsShard() != 0
+                || !(question instanceof Question.OfColumns<A> asked)) {
+            return answer;
+        }
+        MeasurementColumns columns = asked.columns(answer);
+        out.setFieldsNumber(numberOf(columns.fields()));
+        return request.getKnown().getNumbersList().contains(out.getFieldsNumber())
+                ? asked.withColumns(answer, new MeasurementColumns(Map.of(), columns.tags()))
+                : answer;
+    }
+
     /** The fields in one reply. For one thread. */
     final class Reply {
         private final PlannedRequest request;
         private final Set<Long> received;
-        private final Map<Map<String, Set<FieldType>>, Long> own = new HashMap<>();
-        private Map<String, Set<FieldType>> last; // null before the first
-        private long number;
 
         private Reply(PlannedRequest request) {
             this.request = request;
@@ -65,18 +93,15 @@ final class SentFields {
          * @param place of the shard in the request
          */
         void add(int place, Map<String, Set<FieldType>> fields, ShardTotals.Builder out) {
-            if (!fields.equals(last)) {
-                last = fields;
-                number = own.computeIfAbsent(fields, SentFields.this::numberOf);
-            }
+            long number = numberOf(fields);
             out.setFieldsNumber(number);
-            if (request.hasKnown() ? received.add(number) : !isKnownAt(place)) {
+            if (request.hasKnown() ? received.add(number) : !isKnownAt(place, number)) {
                 out.addAllFields(QuestionMessages.encode(fields));
             }
         }
 
         /** A caller of an earlier release knows numbers by shard. */
-        private boolean isKnownAt(int place) {
+        private boolean isKnownAt(int place, long number) {
             return place < request.getKnownFieldsCount() && request.getKnownFields(place) == number;
         }
     }

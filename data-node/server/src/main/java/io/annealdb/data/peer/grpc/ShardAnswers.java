@@ -137,7 +137,7 @@ public final class ShardAnswers {
         SharedColumns.Sender columns = new SharedColumns.Sender(request.getSharesColumns());
         return Stream.concat(
                 merged.stream(),
-                left.stream().map(shard -> names(question, shard, columns, goesOn)));
+                left.stream().map(shard -> names(request, question, shard, columns, goesOn)));
     }
 
     /**
@@ -164,12 +164,17 @@ public final class ShardAnswers {
     }
 
     private <A> ShardNames names(
-            Question<A> question, ShardId shard, SharedColumns.Sender columns, Runnable goesOn) {
+            NamesOfShardsRequest request,
+            Question<A> question,
+            ShardId shard,
+            SharedColumns.Sender columns,
+            Runnable goesOn) {
         goesOn.run();
         ShardNames.Builder out = ShardNames.newBuilder().setShardId(shard.value());
         try {
             A answer = columns.leaveOut(question, node.ask(shard, question, false), out);
-            out.setNames(QuestionMessages.encodeAnswer(question, answer));
+            A unknown = sent.leaveOutKnown(request, question, answer, out);
+            out.setNames(QuestionMessages.encodeAnswer(question, unknown));
         } catch (RuntimeException e) {
             Status why = Failures.status(e);
             out.setFailure(why.getCode().value()).setWhy(String.valueOf(why.getDescription()));

@@ -2,11 +2,14 @@ package io.annealdb.data.peer.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
+import io.annealdb.data.peer.ShardReads;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.PlannedReply;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardNames;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +91,44 @@ class FieldsTravelOnceTest {
         assertThat(listed(first)).containsExactly(1, 1, 1, 1);
         request.addKnownFields(first.getShards(0).getFieldsNumber());
         assertThat(listed(reply(request.build()))).containsExactly(0, 1, 1, 1);
+    }
+
+    private static Question.MeasurementColumns columnsOf(long shard) {
+        return new Question.MeasurementColumns(
+                fieldsOf(shard), new TreeSet<>(Set.of("t" + shard % 3)));
+    }
+
+    private static ShardAnswers withColumns(long firstNumber) {
+        ShardReads node =
+                Reflection.newProxy(
+                        ShardReads.class,
+                        (proxy, method, asked) -> columnsOf(((ShardId) asked[0]).value()));
+        return new ShardAnswers(node, () -> null, new AtomicLong(firstNumber)::getAndIncrement);
+    }
+
+    /** Asks for the columns of all shards, and returns the bytes of the names in the reply. */
+    private static int columnBytes(ShardAnswers peer, ReceivedFields known, boolean takesNumbers) {
+        NamesCall<Question.MeasurementColumns> call =
+                new NamesCall<>(SHARDS, new Question.Columns("m"), known);
+        NamesOfShardsRequest request =
+                takesNumbers ? call.request() : call.request().toBuilder().clearKnown().build();
+        List<ShardNames> reply = peer.names(request, () -> {}).toList();
+        Received<Question.MeasurementColumns> received = new Received<>();
+        reply.forEach(each -> call.take(each, new NodeId(2), received));
+        call.end();
+        assertThat(received.answers)
+                .containsExactly(columnsOf(1), columnsOf(2), columnsOf(3), columnsOf(4));
+        return reply.stream().mapToInt(each -> each.getNames().getSerializedSize()).sum();
+    }
+
+    @Test
+    void withNamesEachSetIsSentOnceForAllRepliesOfAProcess() {
+        ReceivedFields known = new ReceivedFields();
+        ShardAnswers peer = withColumns(1);
+        int whole = columnBytes(peer, known, true);
+        assertThat(columnBytes(peer, known, true)).isLessThan(whole);
+        assertThat(columnBytes(peer, known, false)).as("between releases").isEqualTo(whole);
+        assertThat(columnBytes(withColumns(100), known, true)).as("restarted").isEqualTo(whole);
     }
 
     private static List<Long> sharedWith(SharedColumns.Sender sender) {

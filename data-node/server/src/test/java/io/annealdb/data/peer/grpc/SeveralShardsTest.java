@@ -104,7 +104,7 @@ class SeveralShardsTest {
     private static List<ShardNames> answers(Question<?> question) {
         List<ShardId> shards = LongStream.of(2, 1, 4).mapToObj(ShardId::new).toList();
         return new ShardAnswers(new Merging(), () -> null, () -> 1)
-                .names(QuestionMessages.encode(shards, question), () -> {})
+                .names(QuestionMessages.encode(shards, question).build(), () -> {})
                 .toList();
     }
 

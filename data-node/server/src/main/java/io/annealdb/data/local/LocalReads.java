@@ -64,7 +64,7 @@ public final class LocalReads implements ShardReads {
     private final Check check;
 
     /**
-     * @param behind the peers that may hold hints for a copy of this node (rules.md O3)
+     * @param behind the nodes that may hold hints for a copy of this node (rules.md O3)
      * @param missed the certificate that a copy is behind: it may stand on an old disk
      * @param helpers take parts of large aggregates, beside the thread that wants them
      * @param cores how many threads one aggregate may use

@@ -23,7 +23,7 @@ final class CatchUp {
 
     /**
      * @param replays whether any of the newest shards is pending
-     * @param holders names of the live peers that have not said that they hold no hints for it
+     * @param holders names of the live nodes that may hold hints for it
      * @param millis of a steady clock
      */
     CatchUp(BooleanSupplier replays, Supplier<List<String>> holders, LongSupplier millis) {

@@ -23,6 +23,7 @@ import io.annealdb.data.write.ClusterDeleteWriter;
 import io.annealdb.data.write.ClusterPointsWriter;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.HeartbeatRequest;
@@ -140,7 +141,7 @@ public final class DataNodeParts implements Closeable {
                         self,
                         images,
                         shards,
-                        watch::behind,
+                        this::hintHoldersFor,
                         adoption::missed,
                         new StallCheck(self, around.disk(), health),
                         around.scheduler(),
@@ -362,9 +363,23 @@ public final class DataNodeParts implements Closeable {
         return peers;
     }
 
-    /** The live peers that may hold hints for this node, by name. */
+    /** The live nodes that may hold hints for this node, by name; itself too. */
     List<String> hintHolders() {
-        return watch.behind().stream().map(image()::nameOf).toList();
+        List<NodeId> holders = writes.queues.hasHintsFor(self()) ? List.of(self()) : watch.behind();
+        return Each.map(holders, image()::nameOf);
+    }
+
+    /**
+     * Nodes that may hold hints for a copy. The node's own count where another owner has
+     * acknowledged their rows.
+     */
+    private List<NodeId> hintHoldersFor(ShardId shard) {
+        boolean own =
+                writes.queues.hasHintsFor(self())
+                        && image().shard(shard)
+                                .filter(place -> place.shard().owners().size() > 1)
+                                .isPresent();
+        return own ? List.of(self()) : watch.behind(shard);
     }
 
     /** Which owner of a shard a query through this node reads. */
@@ -374,7 +389,7 @@ public final class DataNodeParts implements Closeable {
                 health,
                 watchdog,
                 around.disk()::hangs,
-                shard -> around.engine().isPending(shard) || writes.queues.hasHintsFor(self()),
+                around.engine()::isPending,
                 (shard, owner) -> writes.debts.isOwed(shard, owner) || watch.isOwed(shard, owner));
     }
 

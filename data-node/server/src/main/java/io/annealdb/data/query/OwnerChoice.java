@@ -23,22 +23,21 @@ import java.util.function.Predicate;
  * In what order a shard's owners are tried: this node, then its peers, the first of them another
  * one for each shard and each node that asks, so that the load spreads: shards that have the same
  * owners often have numbers with the same remainder. One that leaves comes last: it has to ask meta
- * before it answers. This node comes after its peers while it has yet to replay the shard's log, or
- * has hints for itself. A copy that has a debt comes after those without. Those that do not answer,
- * and this node while its disk hangs, are tried after all others, not left out: one may merely have
- * been slow, and be the only one whose copy is whole. One that is being filled answers no query
- * (rules.md O1).
+ * before it answers. This node comes after its peers while it has yet to replay the shard's log. A
+ * copy that has a debt comes after those without. Those that do not answer, and this node while its
+ * disk hangs, are tried after all others, not left out: one may merely have been slow, and be the
+ * only one whose copy is whole. One that is being filled answers no query (rules.md O1).
  */
 public final class OwnerChoice {
     private final NodeId self;
     private final PeerHealth health;
     private final ReadWatchdog watchdog;
     private final BooleanSupplier ownDiskHangs;
-    private final Predicate<ShardId> ownCatchesUp;
+    private final Predicate<ShardId> ownPending;
     private final BiPredicate<ShardId, NodeId> owed;
 
     /**
-     * @param ownCatchesUp whether this node's copy is pending, or may have hints waiting here
+     * @param ownPending whether a read of this node's copy would have to load it first
      * @param owed whether an owner's copy of a shard is known to have a debt
      */
     public OwnerChoice(
@@ -46,13 +45,13 @@ public final class OwnerChoice {
             PeerHealth health,
             ReadWatchdog watchdog,
             BooleanSupplier ownDiskHangs,
-            Predicate<ShardId> ownCatchesUp,
+            Predicate<ShardId> ownPending,
             BiPredicate<ShardId, NodeId> owed) {
         this.self = self;
         this.health = health;
         this.watchdog = watchdog;
         this.ownDiskHangs = ownDiskHangs;
-        this.ownCatchesUp = ownCatchesUp;
+        this.ownPending = ownPending;
         this.owed = owed;
     }
 
@@ -89,7 +88,7 @@ public final class OwnerChoice {
         }
         List<NodeId> order = new ArrayList<>(peers);
         if (own) {
-            order.add(ownCatchesUp.test(shard.id()) ? peers.size() : 0, self);
+            order.add(ownPending.test(shard.id()) ? peers.size() : 0, self);
         }
         order.addAll(leaving);
         moveToEnd(order, node -> owed.test(shard.id(), node));

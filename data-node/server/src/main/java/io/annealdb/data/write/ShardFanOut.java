@@ -276,6 +276,9 @@ final class ShardFanOut {
                 owner.timedOut();
             }
         }
+        if (owners.settled()) {
+            cancelTimers();
+        }
     }
 
     /** The stamp is not over before the client has its answer. */

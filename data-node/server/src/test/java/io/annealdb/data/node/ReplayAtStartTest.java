@@ -45,6 +45,10 @@ class ReplayAtStartTest {
             assertThat(cluster.parts(1).calls().hintsFor(cluster.node(1).id()).points())
                     .as("kept on disk, should the node die again")
                     .isOne();
+            assertThat(cluster.parts(1).hintHolders()).containsExactly("data-1");
+            ShardId shard = cluster.shards().get(0).shard().id();
+            assertThatThrownBy(() -> cluster.parts(1).calls().ask(shard, FIELDS, false))
+                    .hasMessageContaining("hints may wait for it on node 1");
 
             cluster.disk(1).recover();
             await().atMost(PATIENCE).until(() -> cluster.parts(1).engine().pendingCount() == 0);

@@ -370,8 +370,8 @@ public final class DataNodeParts implements Closeable {
     }
 
     /**
-     * Nodes that may hold hints for a copy. The node's own count where another owner has
-     * acknowledged their rows.
+     * Nodes that may hold hints for a copy. This node is one of them only if the shard has other
+     * owners: a sole owner's write waits for the replay instead of becoming a hint.
      */
     private List<NodeId> hintHoldersFor(ShardId shard) {
         boolean own =

@@ -84,6 +84,16 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
         return bytes;
     }
 
+    /** Itself unless it has more rows than so many; tables of texts are shared. */
+    public SeriesColumns first(long count) {
+        if (size() <= count) {
+            return this;
+        }
+        int[] places = new int[(int) count];
+        Arrays.setAll(places, row -> row);
+        return rows(places, places.length);
+    }
+
     /** The rows at some places, in that order; tables of texts are shared. */
     public SeriesColumns rows(int[] places, int count) {
         long[] pickedTimes = new long[count];

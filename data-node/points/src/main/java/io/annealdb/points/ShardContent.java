@@ -44,10 +44,13 @@ public interface ShardContent extends NameSource {
     /** What a scan of so much time would read; reads nothing. */
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);
 
-    /** Whether a scan of that time range has at most so many series; false if that is unknown. */
-    default boolean hasAtMost(SeriesPredicate series, long minTime, long maxTime, int max) {
-        return count(series, true).exact() <= max;
-    }
+    /**
+     * The same about, in a time that does not grow with the series; without those that other shards
+     * have answered.
+     *
+     * @return empty if the scan looks at more series than so many
+     */
+    Optional<ScanEstimate> estimate(Scan scan, int seriesMax);
 
     /**
      * What to read.

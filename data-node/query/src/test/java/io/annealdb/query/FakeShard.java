@@ -10,6 +10,7 @@ import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
+import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
@@ -33,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -260,8 +262,10 @@ final class FakeShard implements ShardSource, ShardContent {
 
     /** In one pass: counting by its short pages takes minutes for thousands of series. */
     @Override
-    public boolean hasAtMost(SeriesPredicate where, long minTime, long maxTime, int max) {
-        return series(where).size() <= max;
+    public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
+        ScanCost cost = cost(scan.series(), scan.minTime(), scan.maxTime());
+        return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
+                .filter(estimate -> series(scan.series()).size() <= seriesMax);
     }
 
     /** Pages are kept short too. */

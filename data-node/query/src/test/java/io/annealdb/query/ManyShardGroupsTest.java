@@ -85,9 +85,9 @@ class ManyShardGroupsTest {
 
     @Test
     void aLimitOfSeveralMeasurementsEndsWhereEachHasItsRows() {
-        assertThat(scans(cluster(1_000), "SELECT f FROM /.*/ LIMIT 1"))
-                .as("n is in the fifth group")
-                .isEqualTo(5 * 2);
+        assertThat(scans(cluster(1_000).write("db", "n f=1 7321"), "SELECT f FROM /.*/ LIMIT 1"))
+                .as("the first group, and the shard of the fifth that has n")
+                .isEqualTo(2 + 1);
         assertThat(scans(cluster(1_000).write("db", "n f=1 3"), "SELECT f FROM /.*/ LIMIT 1"))
                 .isEqualTo(2);
     }

@@ -154,10 +154,22 @@ public record Aggregation(
         if (!hasOnly(call -> PORTABLE.contains(call.function()) || isExtremes(call))) {
             return false;
         }
-        double buckets =
-                times.interval() == 0 ? 1 : ((double) lastTime() - firstTime()) / times.interval();
-        double points = calls.stream().mapToDouble(call -> Math.max(1, call.parameter())).sum();
-        return points <= POINTS_A_BUCKET_MAX && points * buckets <= POINTS_MAX;
+        return pointsOfBucket() <= POINTS_A_BUCKET_MAX
+                && pointsOfBucket() * buckets() <= POINTS_MAX;
+    }
+
+    /** How many its time has, about. */
+    double buckets() {
+        return times.interval() == 0 ? 1 : ((double) lastTime() - firstTime()) / times.interval();
+    }
+
+    /** The results of all calls, at most, if none lists its values. */
+    double pointsOfBucket() {
+        double points = 0;
+        for (Aggregate call : calls) {
+            points += isExtremes(call) ? Math.max(1, call.parameter()) : 1;
+        }
+        return points;
     }
 
     private static boolean isExtremes(Aggregate call) {

@@ -5,19 +5,22 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the answers of one node to one question may take together, of heap and of one thread's work.
- * Shards whose turn comes when it is used up are read by themselves, as those with much to read
- * are. Any thread may use it.
+ * What the answers of one node to one question may take together, of heap and of work. Shards whose
+ * turn comes when it is used up are read by themselves, as those with much to read are. Any thread
+ * may use it.
  */
 public final class Allowance {
     public static final long BYTES_MAX = 4 << 20;
 
-    /** Of blocks, decoded in shards that have many: some tens of ms. */
-    private static final long COLUMNS_MAX = 4_096;
+    /**
+     * Of {@link ShortReadCost#work}, in shards that have more than little to read: some tens of ms,
+     * beside which another round trip hardly counts.
+     */
+    private static final long WORK_MAX = 16_384;
 
     private final long bytesMax;
     private final AtomicLong left;
-    private final AtomicLong columnsLeft = new AtomicLong(COLUMNS_MAX);
+    private final AtomicLong workLeft = new AtomicLong(WORK_MAX);
 
     private final long minTime;
     private final long maxTime;
@@ -42,6 +45,13 @@ public final class Allowance {
         this.left = new AtomicLong(this.bytesMax);
         this.minTime = minTime;
         this.maxTime = maxTime;
+    }
+
+    /** For a shard with little to read alone. */
+    static Allowance ofLittle() {
+        Allowance little = new Allowance();
+        little.admitNoMore();
+        return little;
     }
 
     /** For shards of the times that these span: the others are asked for their columns alone. */
@@ -71,9 +81,26 @@ public final class Allowance {
         return left.get() > 0 && copy.mayHold(minTime, maxTime);
     }
 
-    /** Whether so many more may be decoded. */
-    boolean takeColumns(long columns) {
-        return columnsLeft.addAndGet(-columns) >= 0;
+    long bytesLeft() {
+        return left.get();
+    }
+
+    long workLeft() {
+        return workLeft.get();
+    }
+
+    /** Whether a shard with more than little to read fits. */
+    boolean admit(long work, double answerBytes) {
+        if (answerBytes <= left.get() && workLeft.addAndGet(-work) >= 0) {
+            return true;
+        }
+        admitNoMore();
+        return false;
+    }
+
+    /** After a shard that does not fit: a stream follows anyway. */
+    void admitNoMore() {
+        workLeft.set(0);
     }
 
     void take(long bytes) {

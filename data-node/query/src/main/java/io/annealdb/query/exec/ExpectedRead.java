@@ -35,7 +35,7 @@ final class ExpectedRead<A> implements AutoCloseable {
 
     /** For answers that are taken at once. */
     LittleRead<A> ask() {
-        return ask(budget.allowance(), false);
+        return ask(budget.allowance(shards.size()), false);
     }
 
     /** As one of so many reads whose answers wait. */

@@ -45,6 +45,11 @@ public sealed interface Question<A> {
     record Means(Executor helpers, int threads, Holding holding) {
         /** The thread that asks, and as much memory as there is. */
         public static final Means ALONE = new Means(work -> {}, 1, Holding.UNBOUNDED);
+
+        /** The same without helpers. */
+        Means alone() {
+            return new Means(helpers, 1, holding);
+        }
     }
 
     /** The answer of a copy. */
@@ -454,7 +459,7 @@ public sealed interface Question<A> {
     record FewRows(ShardContent.Scan scan) implements Question<Optional<List<SeriesColumns>>> {
         @Override
         public Optional<List<SeriesColumns>> answer(ShardContent copy, Means means) {
-            return ShortReads.rows(copy, scan, new Allowance());
+            return ShortReads.rows(copy, scan, Allowance.ofLittle(), means);
         }
 
         @Override
@@ -485,7 +490,7 @@ public sealed interface Question<A> {
         public PlannedTotals answer(ShardContent copy, Means means) {
             return new PlannedTotals(
                     measurement.isEmpty() ? Map.of() : copy.fields(measurement),
-                    ShortReads.totals(copy, totals, allowance, means.holding));
+                    ShortReads.totals(copy, totals, allowance, means));
         }
 
         @Override
@@ -530,7 +535,7 @@ public sealed interface Question<A> {
                     tags
                             ? new Columns(measurement).answer(copy, means)
                             : MeasurementColumns.of(copy.fields(measurement)),
-                    ShortReads.rows(copy, scan, allowance));
+                    ShortReads.rows(copy, scan, allowance, means));
         }
 
         @Override

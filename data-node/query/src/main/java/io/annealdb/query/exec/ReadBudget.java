@@ -28,9 +28,9 @@ public final class ReadBudget {
         return room.share() / SHARE;
     }
 
-    /** Bytes that a node may answer to a read that is wanted at once. */
-    long allowance() {
-        return Math.max(ALLOWANCE_MIN, bytesMax());
+    /** Bytes that a node may answer to a read of so many shards that is wanted at once. */
+    long allowance(int shards) {
+        return Math.max(ALLOWANCE_MIN, bytesMax() / Math.min(NODES, shards));
     }
 
     /** The same for each of so many reads whose answers will wait. */

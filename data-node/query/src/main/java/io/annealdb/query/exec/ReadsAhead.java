@@ -65,7 +65,8 @@ public final class ReadsAhead implements AutoCloseable {
             }
         }
         if (!shards.isEmpty()) {
-            assumptions.read(List.of(new LittleRead<>(shards, form, budget.allowance(), each)));
+            long bytesMax = budget.allowance(shards.size());
+            assumptions.read(List.of(new LittleRead<>(shards, form, bytesMax, each)));
         }
     }
 

@@ -59,11 +59,17 @@ public sealed interface ShortRead<A> {
         }
     }
 
-    /** For rows. */
-    record OfRows(ShardContent.Scan scan) implements ShortRead<Question.PlannedRows> {
+    /**
+     * For rows.
+     *
+     * @param acrossShards as {@link ShardContent.Scan#limitedAcrossShards}
+     */
+    record OfRows(ShardContent.Scan scan, boolean acrossShards)
+            implements ShortRead<Question.PlannedRows> {
         @Override
         public Question.PlannedScan with(String measurement, boolean tags, Allowance allowance) {
-            return new Question.PlannedScan(measurement, tags, scan, allowance);
+            ShardContent.Scan asked = acrossShards ? scan.limitedAcrossShards() : scan;
+            return new Question.PlannedScan(measurement, tags, asked, allowance);
         }
 
         @Override

@@ -1,97 +1,82 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.RowSink;
-import io.annealdb.points.ScanCost;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.annealdb.points.Each;
+import io.annealdb.points.Page;
+import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
-import io.annealdb.query.Holding;
-import java.util.ArrayList;
-import java.util.Iterator;
+import io.annealdb.points.TagValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Reads a shard at once if there is little to read, so that the result needs no stream. */
+/**
+ * Reads a shard at once, so that the result needs no stream. A shard with little to read takes one
+ * thread. One with more takes all, if the work and the answer fit into the {@link Allowance}.
+ */
 final class ShortReads {
-    private static final int SERIES_MAX = 256;
+    /** Enough to see early that a scan gives too much. */
+    private static final int SCAN_PARTS_MAX = 16;
 
-    /** A scan of no more rows of each series ends early, however many blocks there are. */
-    private static final int LIMIT_MAX = 100;
+    /** An estimate of rows may be too low by this factor. */
+    private static final double SLACK = 1.25;
 
-    private static final int SCAN_BLOCKS_MAX = 32;
-    private static final int SCAN_CACHED_ROWS_MAX = 10_000;
-    private static final int SCAN_BYTES_MAX = 512 << 10;
-
-    private static final int TOTALS_BLOCKS_MAX = 128;
-    private static final int TOTALS_CACHED_ROWS_MAX = 100_000;
-
-    /** Columns of blocks that a shard with more blocks may decode: as 128 blocks of ten fields. */
-    private static final int TOTALS_COLUMNS_MAX = 1_280;
-
-    /** The statistics of so many blocks cost as much as decoding one. */
-    private static final int STATISTICS_A_BLOCK = 8;
+    /** Of the values of tags that are listed to count groups: some two hundred. */
+    private static final int TAG_VALUES_BYTES_MAX = 16 << 10;
 
     private ShortReads() {}
 
     /** Empty if they are many. */
     static Optional<List<SeriesColumns>> rows(
-            ShardContent copy, ShardContent.Scan scan, Allowance allowance) {
-        if (!allowance.isLeftFor(copy)
-                || !copy.hasAtMost(scan.series(), scan.minTime(), scan.maxTime(), SERIES_MAX)) {
+            ShardContent copy, ShardContent.Scan scan, Allowance allowance, Question.Means means) {
+        Optional<ScanEstimate> estimate = estimate(copy, scan, allowance);
+        if (estimate.isEmpty()) {
             return Optional.empty();
         }
-        if (scan.rowsMax() > LIMIT_MAX) {
-            ScanCost cost = copy.cost(scan.series(), scan.minTime(), scan.maxTime());
-            if (!isWithin(cost, SCAN_BLOCKS_MAX, SCAN_CACHED_ROWS_MAX) && !endsEarly(scan, cost)) {
-                return Optional.empty();
-            }
-            if (cost.series() == 0) {
-                return Optional.of(List.of());
-            }
+        if (estimate.get().series() == 0) {
+            return Optional.of(List.of());
         }
-        List<SeriesColumns> rows = new ArrayList<>();
-        long bytes = 0;
-        for (ShardContent.Part part : copy.parts(scan, 1)) {
-            Iterator<SeriesColumns> runs = part.rows();
-            while (bytes <= SCAN_BYTES_MAX && runs.hasNext()) {
-                SeriesColumns run = runs.next();
-                bytes += run.heapBytes();
-                rows.add(run);
-            }
+        ShortReadCost cost = ShortReadCost.ofRows(scan, estimate.get());
+        boolean large = !cost.little() || cost.answerBytes() > ShortReadCost.LITTLE_BYTES_MAX;
+        if (large && allowance.admit(cost.work(), SLACK * cost.answerBytes())) {
+            return new BoundedScan(copy.parts(scan, SCAN_PARTS_MAX), allowance.bytesLeft())
+                    .read(allowance, means);
         }
-        allowance.take(bytes); // also if they are dropped: it bounds the work that is wasted
-        return bytes <= SCAN_BYTES_MAX ? Optional.of(rows) : Optional.empty();
+        // Tried whatever the estimate, which takes each series to have all fields.
+        return cost.little()
+                ? new BoundedScan(copy.parts(scan, 1), ShortReadCost.LITTLE_BYTES_MAX)
+                        .read(allowance, means)
+                : Optional.empty();
     }
 
-    /** Whether its limit leaves no more rows than an answer may have. */
-    private static boolean endsEarly(ShardContent.Scan scan, ScanCost cost) {
-        long limited =
-                scan.ranking().isPresent() && scan.series().onlyMeasurement().isPresent()
-                        ? 1
-                        : cost.series();
-        long rowBytes = Long.BYTES * (1L + scan.fields().size());
-        return scan.rowsMax() <= SCAN_BYTES_MAX / rowBytes / Math.max(1, limited);
+    private static Optional<ScanEstimate> estimate(
+            ShardContent copy, ShardContent.Scan scan, Allowance allowance) {
+        int seriesMax = (int) Math.max(ShortReadCost.LITTLE_SERIES_MAX, allowance.workLeft());
+        return allowance.isLeftFor(copy) ? copy.estimate(scan, seriesMax) : Optional.empty();
     }
 
     /** Empty if there is much to read. */
     static Optional<GroupTotals> totals(
-            ShardContent copy, Question.Totals question, Allowance allowance, Holding holding) {
-        Aggregation what = question.what();
-        if (!allowance.isLeftFor(copy)
-                || !copy.hasAtMost(
-                        question.series(), what.firstTime(), what.lastTime(), SERIES_MAX)) {
+            ShardContent copy,
+            Question.Totals question,
+            Allowance allowance,
+            Question.Means means) {
+        ShardContent.Scan scan = question.scan();
+        Optional<ScanEstimate> estimate = estimate(copy, scan, allowance);
+        if (estimate.isEmpty()) {
             return Optional.empty();
         }
-
-        ScanCost cost = copy.cost(question.series(), what.firstTime(), what.lastTime());
-        if (!isWithin(cost, TOTALS_BLOCKS_MAX, TOTALS_CACHED_ROWS_MAX)
-                && !decodesLittle(what, cost, allowance)) {
-            return Optional.empty();
-        }
-        if (cost.series() == 0) {
+        if (estimate.get().series() == 0) {
             return Optional.of(question.ofNothing());
         }
+        ShortReadCost cost = cost(copy, question, scan, estimate.get(), allowance);
+        if (!cost.little() && !allowance.admit(cost.work(), cost.answerBytes())) {
+            return Optional.empty();
+        }
         try {
-            GroupTotals totals = question.answer(copy, new Question.Means(work -> {}, 1, holding));
+            GroupTotals totals = question.answer(copy, cost.little() ? means.alone() : means);
             allowance.take(totals.heapBytes());
             return Optional.of(totals);
         } catch (TooManyValuesException e) {
@@ -100,24 +85,44 @@ final class ShortReads {
         }
     }
 
-    /**
-     * Many blocks are little work where few of their columns are read, or only their statistics.
-     */
-    private static boolean decodesLittle(Aggregation what, ScanCost cost, Allowance allowance) {
-        long blocks = cost.blocks();
-        if (what.isBasic() && what.times().interval() == 0) {
-            blocks = Math.min(blocks, 2 * cost.series() + blocks / STATISTICS_A_BLOCK);
+    /** Groups are counted only where that decides. */
+    private static ShortReadCost cost(
+            ShardContent copy,
+            Question.Totals question,
+            ShardContent.Scan scan,
+            ScanEstimate shard,
+            Allowance allowance) {
+        Aggregation what = question.what();
+        int fields = scan.fields().size();
+        ShortReadCost atMost = ShortReadCost.ofTotals(what, fields, shard.series(), shard);
+        if (atMost.little()
+                || atMost.work() > allowance.workLeft()
+                || atMost.answerBytes() <= allowance.bytesLeft()) {
+            return atMost;
         }
-        long columns = blocks * what.fields().size();
-        boolean fewCached =
-                cost.cachedRows() <= TOTALS_CACHED_ROWS_MAX
-                        || what.edge() == RowSink.Edge.LAST && !what.filter().hasCondition();
-        return fewCached && columns <= TOTALS_COLUMNS_MAX && allowance.takeColumns(columns);
+        long groups = (long) Math.min(shard.series(), groupsAtMost(copy, question));
+        return ShortReadCost.ofTotals(what, fields, groups, shard);
     }
 
-    /** One block of each series is always little: a series that is written seldom has no more. */
-    private static boolean isWithin(ScanCost cost, int blocksMax, int cachedRowsMax) {
-        return cost.blocks() <= Math.max(blocksMax, cost.series())
-                && cost.cachedRows() <= cachedRowsMax;
+    /** Infinite where that is not known cheaply. */
+    private static double groupsAtMost(ShardContent copy, Question.Totals question) {
+        Optional<Set<String>> measurements = question.series().onlyMeasurements();
+        if (measurements.isEmpty()) {
+            return Double.POSITIVE_INFINITY;
+        }
+        Set<String> tags = Set.copyOf(question.what().tags());
+        Page<TagValue> values =
+                tags.isEmpty()
+                        ? Page.empty()
+                        : copy.tagValues(
+                                question.series(),
+                                tags,
+                                new Page.Wanted<>(null, TAG_VALUES_BYTES_MAX));
+        Multiset<String> byTag = HashMultiset.create(Each.map(values.names(), TagValue::key));
+        double groups = measurements.get().size();
+        for (String tag : tags) {
+            groups *= byTag.count(tag) + 1; // series may be without it
+        }
+        return values.more() ? Double.POSITIVE_INFINITY : groups;
     }
 }

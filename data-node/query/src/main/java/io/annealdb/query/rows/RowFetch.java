@@ -48,24 +48,34 @@ public final class RowFetch {
     /** Announces a call of {@link #of}. */
     public void expect(List<MeasurementRead> reads, long rowsMax) {
         for (MeasurementRead read : reads) {
-            shards.expect(stored(read), new ShortRead.OfRows(scanOf(read, rowsMax)));
+            ShortRead.OfRows form = formOf(read, rowsMax);
+            shards.expect(stored(read, form), form);
         }
     }
 
-    private static List<ShardSource> stored(MeasurementRead read) {
-        return Lists.newArrayList(Iterables.filter(read.sources(), ShardSource.class));
+    /** Under a limit in the order of the scan: a shard leaves out what earlier ones have given. */
+    private static List<ShardSource> stored(MeasurementRead read, ShortRead.OfRows form) {
+        Iterable<SeriesSource> sources =
+                form.acrossShards()
+                        ? Iterables.concat(TimeBatches.shardGroups(read, form.scan().ascending()))
+                        : read.sources();
+        return Lists.newArrayList(Iterables.filter(sources, ShardSource.class));
     }
 
-    private static ShardContent.Scan scanOf(MeasurementRead read, long rowsMax) {
-        return read.scanOf(read.series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+    private static ShortRead.OfRows formOf(MeasurementRead read, long rowsMax) {
+        ShardContent.Scan scan =
+                read.scanOf(read.series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
+        return new ShortRead.OfRows(
+                scan, read.sources().size() > 1 && scan.filteredRowsMax() < Long.MAX_VALUE);
     }
 
     private MeasurementRead fetch(MeasurementRead read, long rowsMax) {
-        ShardContent.Scan scan = scanOf(read, rowsMax);
+        ShortRead.OfRows form = formOf(read, rowsMax);
+        ShardContent.Scan scan = form.scan();
         Map<SeriesSource, SeriesSource> fetched = new HashMap<>();
         shards.readLittle(
-                stored(read),
-                new ShortRead.OfRows(scan),
+                stored(read, form),
+                form,
                 (shard, answer) -> {
                     answer.rows()
                             .filter(this::hasRoomFor)

@@ -9,6 +9,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.ScanCost;
+import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -52,6 +54,9 @@ final class FakeCopy implements ShardReads {
 
     int calls;
     int openScans;
+
+    /** In the order of their short reads, where one may leave out what another has given. */
+    final List<ShardId> limitedAcross = new ArrayList<>();
 
     FakeCopy(int node) {
         this.node = new NodeId(node);
@@ -159,6 +164,10 @@ final class FakeCopy implements ShardReads {
     @Override
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
         check(asItIs);
+        if (question instanceof Question.PlannedScan planned
+                && planned.scan().progress().isPresent()) {
+            limitedAcross.add(shard);
+        }
         return question.answer(new Content(), Question.Means.ALONE);
     }
 
@@ -204,6 +213,13 @@ final class FakeCopy implements ShardReads {
         @Override
         public ScanCost cost(SeriesPredicate where, long minTime, long maxTime) {
             return new ScanCost(points.size(), 0, 1, points.size(), 0);
+        }
+
+        @Override
+        public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
+            long rows = points.values().stream().mapToLong(Map::size).sum();
+            return Optional.of(new ScanEstimate(points.size(), points.size(), 0, rows))
+                    .filter(estimate -> estimate.series() <= seriesMax);
         }
 
         @Override

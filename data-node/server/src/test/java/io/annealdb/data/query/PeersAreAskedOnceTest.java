@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.NodeId;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,37 @@ class PeersAreAskedOnceTest {
         assertThat(cluster.copies.values().stream().mapToInt(copy -> copy.calls).sum())
                 .as("one look at each shard")
                 .isEqualTo(cluster.image().shards().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT mean(v) FROM m",
+                "SELECT last(v) FROM m GROUP BY host",
+                "SELECT v FROM m GROUP BY host ORDER BY time DESC LIMIT 1"
+            })
+    void aSelectOfAThousandHostsLooksAtEachShardOnce(String statement) throws Exception {
+        for (int week = 0; week < 3; week++) {
+            cluster.group("db", week * WEEK);
+        }
+        for (FakeCopy copy : cluster.copies.values()) {
+            IntStream.range(0, 1_000).forEach(host -> copy.point("m,host=h" + host, 5, 1));
+        }
+        List<String> first = cluster.run(statement);
+        cluster.copies.values().forEach(copy -> copy.calls = 0);
+        assertThat(cluster.run(statement)).isNotEmpty().isEqualTo(first);
+        assertThat(cluster.copies.values().stream().mapToInt(copy -> copy.calls).sum())
+                .isEqualTo(cluster.image().shards().size());
+    }
+
+    @Test
+    void theNewestRowsAreAskedOfTheNewestShardsFirst() throws Exception {
+        manyShards();
+        cluster.run("SELECT v FROM m GROUP BY host ORDER BY time DESC LIMIT 1");
+        assertThat(copy(new NodeId(1)).limitedAcross)
+                .hasSizeGreaterThan(2)
+                .map(shard -> -shard.value())
+                .isSorted();
     }
 
     @ParameterizedTest

@@ -118,11 +118,11 @@ class RestingSeriesTest {
 
     private static void assertScans(ShardView view, long from, long to, int series) {
         SeriesPredicate all = new SeriesPredicate.MeasurementIs("m");
-        assertThat(view.hasAtMost(all, from, to, series)).isTrue();
+        ShardView.Scan scan = new ShardView.Scan(all, List.of("v"), from, to, true);
+        assertThat(view.estimate(scan, series)).isPresent();
         assertThat(view.cost(all, from, to).series()).isEqualTo(series);
         assertThat(view.namesBetween(from, to).count(all, true).exact()).isEqualTo(series);
-        assertThat(Iterators.size(view.scan(new ShardView.Scan(all, List.of("v"), from, to, true))))
-                .isEqualTo(series);
+        assertThat(Iterators.size(view.scan(scan))).isEqualTo(series);
     }
 
     /** It bounds its corrections by the number of series, and must not load under its lock. */

@@ -24,9 +24,6 @@ import java.util.Optional;
 
 /** What little the rows of some shards come to, as messages. */
 final class PlannedMessages {
-    /** Of an answer that goes in one message with others. */
-    private static final int BYTES_MAX = 1 << 20;
-
     /** What a peer of an earlier release reads in place of an aggregation that it would reject. */
     private static final Question.Totals OF_NO_SERIES =
             new Question.Totals(
@@ -84,7 +81,7 @@ final class PlannedMessages {
         ShardTotals.Builder out = ShardTotals.newBuilder().setMore(answer.totals().isEmpty());
         if (answer.totals().isPresent()) {
             List<ByteString> parts = parts(answer.totals().get());
-            boolean few = Each.sum(parts, ByteString::size) <= BYTES_MAX;
+            boolean few = Each.sum(parts, ByteString::size) <= Allowance.BYTES_MAX;
             out.setMore(!few).addAllTotals(few ? parts : List.of());
         }
         return out;

@@ -7,6 +7,7 @@ import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanCost;
+import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -19,18 +20,14 @@ import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.ShardView;
-import io.annealdb.storage.block.BlockCursor;
-import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -223,53 +220,24 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public boolean hasAtMost(SeriesPredicate predicate, long minTime, long maxTime, int max) {
-        return between(minTime, maxTime).hasAtMost(predicate, minTime, maxTime, max);
+    public ScanCost cost(SeriesPredicate predicate, long minTime, long maxTime) {
+        SnapshotSeries within = between(minTime, maxTime);
+        RoaringBitmap ids = within.candidates(predicate, minTime, maxTime).numbers();
+        return CostTally.exact(within.snapshot(), ids, minTime, maxTime);
     }
 
     @Override
-    public ScanCost cost(SeriesPredicate predicate, long minTime, long maxTime) {
-        ScanCost cost = ScanCost.NONE;
-        Set<BlockFile> files = new HashSet<>();
-        SnapshotSeries within = between(minTime, maxTime);
-        for (Candidate series : within.candidates(predicate, minTime, maxTime)) {
-            ScanCost own = inCaches(series, minTime, maxTime);
-            for (ShardFile file : within.snapshot().files()) {
-                ScanCost there = inFile(file.file(), series.id(), minTime, maxTime);
-                if (there.blocks() > 0) {
-                    files.add(file.file());
-                    own = own.plus(there);
-                }
-            }
-            if (own.cachedRows() + own.blocks() > 0) {
-                cost = cost.plus(own).plus(new ScanCost(1, 0, 0, 0, 0));
-            }
-        }
-        return cost.plus(new ScanCost(0, 0, files.size(), 0, 0));
+    public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
+        SnapshotSeries within = between(scan.minTime(), scan.maxTime());
+        return within.atMost(scan, progressOf(scan), seriesMax)
+                .map(ids -> CostTally.estimate(within.snapshot(), ids, scan));
     }
 
-    private ScanCost inCaches(Candidate series, long minTime, long maxTime) {
-        long rows = 0;
-        for (Snapshot.Part part : snapshot.caches()) {
-            CachedSeries held = part.held(series.id());
-            if (held != null) {
-                rows += CacheRuns.count(part.cache(), held, part.mark(), minTime, maxTime);
-            }
-        }
-        return new ScanCost(0, rows, 0, 0, 0);
-    }
-
-    private static ScanCost inFile(BlockFile file, int id, long minTime, long maxTime) {
-        long blocks = 0;
-        long bytes = 0;
-        BlockCursor found = file.blocksOf(id, minTime, maxTime);
-        for (int block = found.first(); block < found.end(); block++) {
-            if (found.overlaps(block, minTime, maxTime)) {
-                blocks++;
-                bytes += found.bytes(block);
-            }
-        }
-        return new ScanCost(0, 0, 0, blocks, bytes);
+    /** Null unless the scan has one. */
+    private ShardProgress progressOf(Scan scan) {
+        return scan.progress().isPresent()
+                ? new ShardProgress(scan, snapshot, index, this::fields)
+                : null;
     }
 
     @Override
@@ -358,15 +326,9 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (scan.minTime() > scan.maxTime()) {
             return List.of();
         }
-        ShardProgress progress =
-                scan.progress().isPresent()
-                        ? new ShardProgress(scan, snapshot, index, this::fields)
-                        : null;
+        ShardProgress progress = progressOf(scan);
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
-        Candidates series =
-                progress != null && progress.hasAnswers()
-                        ? within.unanswered(scan, progress)
-                        : within.candidates(scan.series(), scan.minTime(), scan.maxTime());
+        Candidates series = within.unanswered(scan, progress);
         return parts(scan, within.snapshot(), series, progress, partsMax);
     }
 

@@ -81,7 +81,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     }
 
     private void take(SeriesColumns run) {
-        SeriesColumns picked = picker == null ? run : picker.pick(run);
+        SeriesColumns picked = picker == null ? run.first(rowsMax - given) : picker.pick(run);
         given += picker == null ? run.size() : picker.countToLimit(picked);
         leftOut += run.size();
         if (picked.size() > 0 || leftOut >= LEFT_OUT_MAX) {

@@ -7,6 +7,7 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.Optional;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Which series of a snapshot match a predicate, and their order. For one thread. */
@@ -108,7 +109,19 @@ final class SnapshotSeries {
         lastTo = to;
     }
 
+    private static boolean hasAnswers(ShardProgress progress) {
+        return progress != null && progress.hasAnswers();
+    }
+
+    /**
+     * The series of a scan that no other shard has answered.
+     *
+     * @param progress null unless the scan has one
+     */
     Candidates unanswered(ShardView.Scan scan, ShardProgress progress) {
+        if (!hasAnswers(progress)) {
+            return candidates(scan.series(), scan.minTime(), scan.maxTime());
+        }
         RoaringBitmap found = select(scan.series());
         progress.removeAnswered(found);
         return inOrder(pruned(found, scan.minTime(), scan.maxTime()));
@@ -161,19 +174,26 @@ final class SnapshotSeries {
         series.andNot(absent);
     }
 
-    boolean hasAtMost(SeriesPredicate predicate, long from, long to, int max) {
-        if (isLast(predicate, from, to)) {
-            return lastCandidates.size() <= max;
+    /**
+     * The numbers of {@link #unanswered}, not to be changed; empty if they are more than so many.
+     * Those that are not too many stay for the scan, which is read next.
+     */
+    Optional<RoaringBitmap> atMost(ShardView.Scan scan, ShardProgress progress, int max) {
+        RoaringBitmap found = select(scan.series());
+        if (hasAnswers(progress)) {
+            progress.removeAnswered(found);
         }
-        RoaringBitmap found = select(predicate);
-        if (found.getCardinality() > max) {
+        if (found.getCardinality() > Math.min(max, LISTED_MIN)) {
             keepHeld(found);
         }
         if (found.getCardinality() > max) {
-            return false;
+            return Optional.empty();
         }
-        remember(predicate, from, to, found);
-        return true;
+        found = pruned(found, scan.minTime(), scan.maxTime());
+        if (!hasAnswers(progress)) {
+            remember(scan.series(), scan.minTime(), scan.maxTime(), found);
+        }
+        return Optional.of(found);
     }
 
     /**

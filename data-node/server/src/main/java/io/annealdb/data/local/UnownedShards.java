@@ -1,5 +1,6 @@
 package io.annealdb.data.local;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DroppedInfo;
 import io.annealdb.points.NodeId;
@@ -49,7 +50,8 @@ final class UnownedShards {
     }
 
     /**
-     * Drops what meta has dropped, a few shards a call, since others wait meanwhile.
+     * Drops what meta has dropped, a few shards a call, since others wait meanwhile. One that is
+     * pending is left for a later call: the replay of its log may take seconds.
      *
      * @param candidates held shards, among them all that are dropped; those that go are taken out
      * @return whether more are left
@@ -57,19 +59,25 @@ final class UnownedShards {
     boolean drop(ClusterImage image, Set<ShardId> candidates) {
         engine.unopened().keySet().forEach(spec -> ofUnopened.add(spec.database()));
         int dropped = 0;
-        for (ShardId id : candidates) {
-            // An image from before the shard's record does not name it either.
-            if (image.hasDropped(id)) {
-                if (dropped == DROPPED_AT_ONCE) {
-                    return true;
-                }
-                candidates.remove(id); // first: another thread may make the copy again
-                if (drop(id, image.isSetAside(id))) {
-                    dropped++;
-                } else {
-                    candidates.add(id);
-                }
+        boolean anyPending = false;
+        // An image from before the shard's record does not name it either.
+        for (ShardId id : Iterables.filter(candidates, image::hasDropped)) {
+            if (dropped == DROPPED_AT_ONCE) {
+                return true;
             }
+            if (engine.isPending(id)) {
+                anyPending = true;
+                continue;
+            }
+            candidates.remove(id); // first: another thread may make the copy again
+            if (drop(id, image.isSetAside(id))) {
+                dropped++;
+            } else {
+                candidates.add(id);
+            }
+        }
+        if (anyPending) {
+            return true;
         }
         dropEmptyDatabases(image);
         return removeSetAside(image);
@@ -195,11 +203,11 @@ final class UnownedShards {
                 .orElseGet(() -> image.history().gaveUp(id));
     }
 
-    /** The shards held here that an image places on others. */
+    /** The shards held here that an image places on others; not those that are pending. */
     List<ShardId> orphans(ClusterImage image) {
         return engine.specs().stream()
                 .map(ShardSpec::id)
-                .filter(id -> isOrphan(image, id))
+                .filter(id -> isOrphan(image, id) && !engine.isPending(id))
                 .toList();
     }
 

@@ -87,6 +87,21 @@ class OwnedShardsTest {
     }
 
     @Test
+    void noImageWaitsForTheReplayOfAShardThatIsToGo() throws IOException {
+        shards.follow(image(0, 1, 2));
+        restart();
+        shards.setAsideOrphans(image(0, 2, 3), () -> image(0, 2, 3));
+
+        assertThat(shards.follow(image(0))).isTrue();
+
+        assertThat(shards.followMore()).isTrue();
+        assertThat(engine.isPending(SHARD)).isTrue();
+        engine.awaitNewest();
+        assertThat(shards.followMore()).isFalse();
+        assertThat(engine.specs()).isEmpty();
+    }
+
+    @Test
     void aDatabaseOfWhichNoShardIsHereIsDroppedAsWell() throws IOException {
         shards.follow(image(0, 1));
         ClusterImage emptied = image(0);

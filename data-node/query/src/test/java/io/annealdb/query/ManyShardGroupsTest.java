@@ -105,6 +105,21 @@ class ManyShardGroupsTest {
     }
 
     @Test
+    void theSeriesOfOneGroupAreCountedAndNotListed() {
+        assertThat(questionsForRowsOf(400)).isEqualTo(questionsForRowsOf(40));
+    }
+
+    private static int questionsForRowsOf(int pods) {
+        FakeCluster cluster = new FakeCluster(1_000, 1, 50).create("db");
+        for (int pod = 0; pod < pods; pod++) {
+            cluster.write("db", "m,pod=p" + pod + " f=" + (pods - pod) + " " + pod);
+        }
+        assertThat(Answer.of(cluster, "SELECT pod, f FROM m WHERE f = 1"))
+                .contains("p" + (pods - 1));
+        return cluster.questions();
+    }
+
+    @Test
     void aSliceHasTheGroupsThatComeFirstInAnyShard() {
         FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
         for (int pod = 0; pod < 60; pod++) {

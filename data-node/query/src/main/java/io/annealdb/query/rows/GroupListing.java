@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -77,7 +78,7 @@ final class GroupListing {
             SeriesPages pages =
                     new SeriesPages(
                             picked.map(read::among).orElse(read),
-                            picked.isPresent() ? SeriesPages.Purpose.PICKED : purpose(),
+                            picked.isPresent() ? SeriesPages.Purpose.PICKED : purpose(read),
                             shards,
                             context);
             for (SeriesSource source : read.sources()) {
@@ -93,11 +94,16 @@ final class GroupListing {
         return groups;
     }
 
-    private SeriesPages.Purpose purpose() {
+    private SeriesPages.Purpose purpose(MeasurementRead read) {
         if (limits.counts()) {
             return SeriesPages.Purpose.LIMITS;
         }
-        return limits.slices() ? SeriesPages.Purpose.SLICE : SeriesPages.Purpose.ROWS;
+        if (limits.slices()) {
+            return SeriesPages.Purpose.SLICE;
+        }
+        return tags.isEmpty() && read.measurements().size() == 1
+                ? SeriesPages.Purpose.ONE_GROUP
+                : SeriesPages.Purpose.ROWS;
     }
 
     private void add(MeasurementRead read, SeriesSource source, SeriesPages pages) {
@@ -112,9 +118,11 @@ final class GroupListing {
                     held.are(bytes);
                 });
         here.members.forEach(
-                (key, all) ->
-                        groups.computeIfAbsent(key, k -> new ArrayList<>())
-                                .add(new Part(read, source, key, all.named, all.size)));
+                (key, all) -> {
+                    int size = Ints.saturatedCast(all.size + pages.unlisted(source));
+                    groups.computeIfAbsent(key, k -> new ArrayList<>())
+                            .add(new Part(read, source, key, all.named, size));
+                });
         if (limits.slices()) {
             keepSlice(groups, 0, GroupListing::heapBytesOfParts);
         }

@@ -25,6 +25,8 @@ final class SeriesPages {
     enum Purpose {
         /** Their rows: those without a point in the time of the read may be left out. */
         ROWS,
+        /** The same of one group: where a shard has many of them, their number will do. */
+        ONE_GROUP,
         /** Limits, which count all series of the shards, as InfluxDB's do. */
         LIMITS,
         /** The same before a short read of some groups, which checks what is assumed. */
@@ -39,12 +41,18 @@ final class SeriesPages {
     /** A plan assumes no more names than that. */
     private static final long PICKED_BYTES_MAX = 512 << 10;
 
+    /** Of the names that a shard gives of one group: about a hundred. */
+    private static final long ONE_GROUP_BYTES_MAX = 16 << 10;
+
     private final MeasurementRead read;
     private final Purpose purpose;
     private final SeriesPredicate where;
     private final OpenShards shards;
     private final QueryContext context;
     private final Map<ShardSource, Page<SeriesKey>> firstPages = new HashMap<>();
+
+    /** Of the shards that are not listed beyond their first page: how many series follow it. */
+    private final Map<SeriesSource, Long> unlisted = new HashMap<>();
 
     /** Asks all shards for their first page at once: where series are few, that is all. */
     SeriesPages(MeasurementRead read, Purpose purpose, OpenShards shards, QueryContext context) {
@@ -58,16 +66,40 @@ final class SeriesPages {
                         Each.filter(read.sources(), ShardSource.class::isInstance),
                         ShardSource.class::cast);
         long bytes = Math.max(1, pageBytes(context) / Math.max(1, stored.size()));
-        Question.Series first =
-                question(
-                        null,
-                        purpose == Purpose.PICKED ? Math.min(bytes, PICKED_BYTES_MAX) : bytes);
-        if (purpose == Purpose.SLICE || purpose == Purpose.PICKED) {
-
-            shards.firstPages(stored, first, firstPages::put);
-        } else if (stored.size() > 1) {
-            shards.ask(stored, asked(first, stored), firstPages::put);
+        switch (purpose) {
+            case SLICE -> shards.firstPages(stored, question(null, bytes), firstPages::put);
+            case PICKED ->
+                    shards.firstPages(
+                            stored,
+                            question(null, Math.min(bytes, PICKED_BYTES_MAX)),
+                            firstPages::put);
+            case ONE_GROUP -> {
+                askFirstPages(stored, Math.min(bytes, ONE_GROUP_BYTES_MAX));
+                count(Each.filter(stored, shard -> firstPages.get(shard).more()));
+            }
+            case ROWS, LIMITS -> askFirstPages(stored.size() > 1 ? stored : List.of(), bytes);
         }
+    }
+
+    private void askFirstPages(List<ShardSource> some, long bytes) {
+        shards.ask(some, asked(question(null, bytes), some), firstPages::put);
+    }
+
+    private void count(List<ShardSource> some) {
+        shards.ask(
+                some,
+                asked(new Question.SeriesCount(where, true), some),
+                (shard, count) -> {
+                    if (count.exact() > SeriesGroups.NAMED_MAX) {
+                        int listed = firstPages.get(shard).names().size();
+                        unlisted.put(shard, Math.max(0, count.exact() - listed));
+                    }
+                });
+    }
+
+    /** How many series of a source are counted, and not given by {@link #forEach}. */
+    long unlisted(SeriesSource source) {
+        return unlisted.getOrDefault(source, 0L);
     }
 
     /** While its names are picked, a page takes twice its size. */
@@ -75,10 +107,10 @@ final class SeriesPages {
         return Math.max(1, context.room().share() / 2);
     }
 
-    private Question<Page<SeriesKey>> asked(Question.Series question, List<ShardSource> of) {
-        return purpose == Purpose.ROWS || purpose == Purpose.PICKED
-                ? read.inTime(question, of)
-                : question;
+    private <A> Question<A> asked(Question.Names<A> question, List<ShardSource> of) {
+        return purpose == Purpose.LIMITS || purpose == Purpose.SLICE
+                ? question
+                : read.inTime(question, of);
     }
 
     private Page<SeriesKey> page(ShardSource shard, SeriesKey after) {
@@ -118,7 +150,7 @@ final class SeriesPages {
             page = page(shard, null);
         }
         page.names().forEach(each);
-        while (page.more()) {
+        while (page.more() && !unlisted.containsKey(shard)) {
             page = page(shard, Iterables.getLast(page.names()));
             page.names().forEach(each);
         }

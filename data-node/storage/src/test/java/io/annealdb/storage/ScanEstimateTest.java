@@ -86,15 +86,28 @@ class ScanEstimateTest {
     }
 
     @Test
-    void aSampleWithoutRowsDoesNotSayThatThereAreNone() throws IOException {
-        Shard shard = shard(HOSTS, 0);
+    void seriesThatHaveEndedAreNotTooMany() throws IOException {
+        Shard shard = shard(3_000, 0);
+        storeRowOfOneHost(shard, 500);
+
+        assertThat(estimate(shard, scan(400, 600, 1), HOSTS))
+                .contains(new ScanEstimate(1, 0, 1, 1));
+    }
+
+    private static void storeRowOfOneHost(Shard shard, long time) throws IOException {
         Rows.Builder late = Rows.builder();
         late.add(
                 SeriesKey.ofCanonical("m,host=h1"),
-                500,
+                time,
                 new Stamp(2, 1, 1),
                 Map.of("v", new FieldValue.IntegerValue(1)));
         shard.store(late.build());
+    }
+
+    @Test
+    void aSampleWithoutRowsDoesNotSayThatThereAreNone() throws IOException {
+        Shard shard = shard(HOSTS, 0);
+        storeRowOfOneHost(shard, 500);
 
         assertThat(estimate(shard, scan(400, 600, 1), HOSTS).orElseThrow().series()).isPositive();
     }

@@ -18,6 +18,9 @@ final class SnapshotSeries {
     /** Fewer are read without asking whether their time is that of the scan. */
     static final int PRUNED_MIN = 2_048;
 
+    /** So many times too many series are worth asking which of them live in a scan's time. */
+    private static final int PRUNED_FACTOR = 32;
+
     /** Each scan selects the series of deletes anew, so that must be a small part of its cost. */
     private static final int SERIES_PER_DELETE = 512;
 
@@ -186,10 +189,12 @@ final class SnapshotSeries {
         if (found.getCardinality() > Math.min(max, LISTED_MIN)) {
             keepHeld(found);
         }
+        if (found.getCardinality() <= (long) PRUNED_FACTOR * max) {
+            found = pruned(found, scan.minTime(), scan.maxTime());
+        }
         if (found.getCardinality() > max) {
             return Optional.empty();
         }
-        found = pruned(found, scan.minTime(), scan.maxTime());
         if (!hasAnswers(progress)) {
             remember(scan.series(), scan.minTime(), scan.maxTime(), found);
         }

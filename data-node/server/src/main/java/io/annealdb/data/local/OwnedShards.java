@@ -184,7 +184,13 @@ public final class OwnedShards {
      *
      * @return empty if this node has no copy of it, and would get none
      */
-    synchronized Optional<LateOutcome> intoDropped(ClusterImage image, ShardId id, Late late)
+    Optional<LateOutcome> intoDropped(ClusterImage image, ShardId id, Late late)
+            throws IOException {
+        engine.shard(id); // waits for the replay of its log, under no lock that images need
+        return intoLoaded(image, id, late);
+    }
+
+    private synchronized Optional<LateOutcome> intoLoaded(ClusterImage image, ShardId id, Late late)
             throws IOException {
         Optional<ShardPlace> place = image.setAside(id);
         if (place.isEmpty() || !holds(id) && !comesBackHere(place.get())) {

@@ -22,6 +22,9 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
      * @param texts UTF-8 bytes of strings; null for other types
      */
     public record Column(FieldType type, long[] bits, boolean[] present, byte[][] texts) {
+        /** Of a field without a value, in a run of any length. */
+        public static final Column MISSING = new Column(null, new long[0], null, null);
+
         public boolean has(int row) {
             return type != null && (present == null || present[row]);
         }
@@ -84,7 +87,7 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
         return bytes;
     }
 
-    /** Itself unless it has more rows than so many; tables of texts are shared. */
+    /** Itself unless it has more rows than so many. */
     public SeriesColumns first(long count) {
         if (size() <= count) {
             return this;

@@ -45,8 +45,7 @@ public interface ShardContent extends NameSource {
     ScanCost cost(SeriesPredicate series, long minTime, long maxTime);
 
     /**
-     * The same about, in a time that does not grow with the series; without those that other shards
-     * have answered.
+     * The same by a sample of the series, without those that other shards have answered.
      *
      * @return empty if the scan looks at more series than so many
      */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ScanEstimate;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
@@ -45,7 +46,13 @@ class ScanEstimateTest {
 
     private static ShardView.Scan scan(long from, long to, long rowsMax) {
         return new ShardView.Scan(
-                new SeriesPredicate.Every(), List.of("v"), from, to, false, rowsMax, List.of());
+                new SeriesPredicate.Every(),
+                List.of("v", "w"),
+                from,
+                to,
+                false,
+                rowsMax,
+                List.of());
     }
 
     private static Optional<ScanEstimate> estimate(Shard shard, ShardView.Scan scan, int seriesMax)
@@ -72,7 +79,9 @@ class ScanEstimateTest {
         Shard shard = shard(1, 0);
         shard.flush();
         try (ShardView view = shard.view()) {
-            assertThat(view.scan(scan(0, 1_000, 3)).next().times()).containsExactly(19, 18, 17);
+            SeriesColumns run = view.scan(scan(0, 1_000, 3)).next();
+            assertThat(run.times()).containsExactly(19, 18, 17);
+            assertThat(run.columns()[1].bits()).as("of a field without values").isEmpty();
         }
     }
 

@@ -117,7 +117,7 @@ public final class ColumnsCodec {
     private static SeriesColumns.Column readColumn(ByteReader in, int size, int[] previous) {
         int code = in.readByte();
         if (code == NO_TYPE) {
-            return new SeriesColumns.Column(null, new long[0], null, null);
+            return SeriesColumns.Column.MISSING;
         }
         FieldType type = RowsCodec.typeOf(code);
         int presence = in.readByte();

@@ -98,7 +98,7 @@ public final class Allowance {
         return false;
     }
 
-    /** After a shard that does not fit: a stream follows anyway. */
+    /** After a shard that does not fit: mostly a stream follows anyway. */
     void admitNoMore() {
         workLeft.set(0);
     }

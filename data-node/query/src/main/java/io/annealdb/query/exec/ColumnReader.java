@@ -39,8 +39,6 @@ public final class ColumnReader {
         }
     }
 
-    private static final Column MISSING = new Column(null, new long[0], null, null);
-
     private final List<Wanted> wanted;
     private final List<String> scanned;
     private final int[] places; // in the scan, one a column wanted; -1 for none
@@ -88,7 +86,7 @@ public final class ColumnReader {
         for (int i = 0; i < columns.length; i++) {
             columns[i] =
                     places[i] < 0
-                            ? MISSING
+                            ? Column.MISSING
                             : cast(scan.columns()[places[i]], wanted.get(i), scan.size());
         }
         return new SeriesColumns(scan.series(), scan.times(), columns);
@@ -100,7 +98,7 @@ public final class ColumnReader {
             return column;
         }
         if (type == null || !column.type().numeric() || !type.numeric()) {
-            return MISSING;
+            return Column.MISSING;
         }
         boolean toFloat = type == FieldType.FLOAT;
         boolean fromFloat = column.type() == FieldType.FLOAT;

@@ -39,8 +39,9 @@ final class ShortReads {
             return Optional.of(List.of());
         }
         ShortReadCost cost = ShortReadCost.ofRows(scan, estimate.get());
-        boolean large = !cost.little() || cost.answerBytes() > ShortReadCost.LITTLE_BYTES_MAX;
-        if (large && allowance.admit(cost.work(), SLACK * cost.answerBytes())) {
+        boolean needsAllowance =
+                !cost.little() || cost.answerBytes() > ShortReadCost.LITTLE_BYTES_MAX;
+        if (needsAllowance && allowance.admit(cost.work(), SLACK * cost.answerBytes())) {
             return new BoundedScan(copy.parts(scan, SCAN_PARTS_MAX), allowance.bytesLeft())
                     .read(allowance, means);
         }

@@ -20,7 +20,6 @@ import io.annealdb.points.codec.ByteWriter;
 final class RunBytes {
     private static final int NO_VALUES = 0xff;
     private static final int WITH_GAPS = 0x40;
-    private static final Column EMPTY = new Column(null, new long[0], null, null);
 
     private RunBytes() {}
 
@@ -84,7 +83,7 @@ final class RunBytes {
     private static Column readColumn(int rows, ByteReader in) {
         int head = in.readByte();
         if (head == NO_VALUES) {
-            return EMPTY;
+            return Column.MISSING;
         }
         FieldType type = FieldType.ofCode(head & ~WITH_GAPS);
         long[] bits = new long[rows];

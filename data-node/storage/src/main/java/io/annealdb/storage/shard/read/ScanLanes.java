@@ -20,9 +20,6 @@ import java.util.Set;
  * the numeric ones that are cast to it (rules.md S5).
  */
 final class ScanLanes {
-    /** Of a single row. */
-    private static final SeriesColumns.Column NO_VALUE =
-            new SeriesColumns.Column(null, new long[1], null, null);
 
     final Shape.Column[] lanes;
 
@@ -110,7 +107,7 @@ final class ScanLanes {
     SeriesColumns row(SeriesKey series, long time, int[] fed, long[] values) {
         SeriesColumns.Column[] columns = new SeriesColumns.Column[lanesOf.length];
         for (int field = 0; field < columns.length; field++) {
-            columns[field] = NO_VALUE;
+            columns[field] = SeriesColumns.Column.MISSING;
             for (int source = 0; source < lanesOf[field].length; source++) {
                 int lane = lanesOf[field][source];
                 if (fed[lane] >= 0) {
@@ -168,7 +165,7 @@ final class ScanLanes {
                             : picked(run.values(lanesOf[field][0]), picked);
             columns[field] =
                     bits == null
-                            ? new SeriesColumns.Column(null, new long[times.length], null, null)
+                            ? SeriesColumns.Column.MISSING
                             : new SeriesColumns.Column(
                                     lanes[lanesOf[field][0]].type(), bits, null, null);
         }
@@ -208,7 +205,7 @@ final class ScanLanes {
             found += rows.present(lane);
         }
         if (found == 0) {
-            return new SeriesColumns.Column(null, new long[rows.size()], null, null);
+            return SeriesColumns.Column.MISSING;
         }
         FieldType type = lanes[sources[0]].type();
         if (sources.length == 1 && type != FieldType.STRING) {

@@ -8,6 +8,4 @@ package io.annealdb.points;
  * @param cachedRows in memory and in its time
  * @param rows in its time, those in memory among them
  */
-public record ScanEstimate(long series, long blocks, long cachedRows, long rows) {
-    public static final ScanEstimate NONE = new ScanEstimate(0, 0, 0, 0);
-}
+public record ScanEstimate(long series, long blocks, long cachedRows, long rows) {}

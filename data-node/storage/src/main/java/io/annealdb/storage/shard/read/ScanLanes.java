@@ -20,7 +20,6 @@ import java.util.Set;
  * the numeric ones that are cast to it (rules.md S5).
  */
 final class ScanLanes {
-
     final Shape.Column[] lanes;
 
     /** For each field its lanes, the one of the type taken first. */

@@ -174,6 +174,11 @@ class PartsTest {
         fixture.scheduler.runAll();
         try (ShardView view = fixture.shard.view()) {
             assertThat(sums(view, new SeriesPredicate.Every())).isEqualTo(sums);
+            ShardView.Scan all =
+                    new ShardView.Scan(new SeriesPredicate.Every(), List.of("i"), 0, 9, true);
+            assertThat(view.parts(all, Integer.MAX_VALUE))
+                    .as("short series share large parts")
+                    .hasSizeBetween(16, 64);
             sums.keySet().removeIf(key -> key.tag("half").equals("0"));
             assertThat(sums(view, new SeriesPredicate.TagIs("half", "1"))).isEqualTo(sums);
         }

@@ -32,8 +32,6 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
     /** So many rows in memory cost as much as decoding a column of a block. */
     private static final int CACHED_ROWS_A_COLUMN = 64;
 
-    private static final int SERIES_BYTES = 256;
-    private static final int COLUMN_BYTES = 48;
     private static final int BUCKET_BYTES = 30;
     private static final int POINT_BYTES = 50;
 
@@ -42,9 +40,7 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
         boolean ranked = scan.ranking().isPresent() && scan.series().onlyMeasurement().isPresent();
         double limit = (double) scan.rowsMax() * (ranked ? 1 : shard.series());
         double rows = Math.min(shard.rows(), limit);
-        double bytes =
-                Math.min(shard.series(), limit) * (SERIES_BYTES + (double) COLUMN_BYTES * fields)
-                        + rows * Long.BYTES * (1 + fields);
+        double bytes = shard.heapBytes(fields, limit);
         boolean endsEarly =
                 scan.rowsMax() <= LITTLE_LIMIT_MAX
                         || limit * Long.BYTES * (1 + fields) <= LITTLE_BYTES_MAX;
@@ -101,7 +97,7 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
     private static double totalsBytes(Aggregation what, long groups, ScanEstimate shard) {
         double buckets = Math.min(shard.rows(), groups * (what.buckets() + 1));
         double values = what.keepsValues() ? (double) shard.rows() * what.calls().size() : 0;
-        return groups * SERIES_BYTES
+        return groups * ScanEstimate.SERIES_BYTES
                 + buckets * (BUCKET_BYTES + POINT_BYTES * what.pointsOfBucket())
                 + Long.BYTES * values;
     }

@@ -76,11 +76,13 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
                         ? Collections.emptyIterator()
                         : Iterators.transform(parts.iterator(), each -> () -> begin(each));
         this.parts = new WorkAhead<>(work, threads + 1, helpers);
-        this.part =
-                new Begun(
-                        Collections.emptyIterator(),
-                        0,
-                        alone ? parts.get(0).rows() : Collections.emptyIterator());
+        // Not begun here: a ranked part does most of its work before its first row.
+        Iterator<SeriesColumns> unread =
+                alone
+                        ? Iterators.concat(
+                                Iterators.transform(parts.iterator(), ShardView.Part::rows))
+                        : Collections.emptyIterator();
+        this.part = new Begun(Collections.emptyIterator(), 0, unread);
     }
 
     private Begun begin(ShardView.Part part) {
@@ -92,7 +94,7 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
             do {
                 SeriesColumns run = runs.next();
                 read.add(run);
-                step += bytes(run);
+                step += run.heapBytes();
             } while (step < STEP_BYTES && read.size() < runsMax && runs.hasNext());
             hold(step);
             bytes += step;
@@ -103,18 +105,6 @@ final class ScanAhead implements Iterator<SeriesColumns>, AutoCloseable {
     private void hold(long bytes) {
         held.addAndGet(bytes);
         room.take(bytes);
-    }
-
-    private static long bytes(SeriesColumns run) {
-        long bytes = Long.BYTES * run.size() * (run.columns().length + 1L);
-        for (SeriesColumns.Column column : run.columns()) {
-            if (column.texts() != null) {
-                for (byte[] text : column.texts()) {
-                    bytes += text.length;
-                }
-            }
-        }
-        return bytes;
     }
 
     @Override

@@ -19,8 +19,8 @@ public final class SeriesFinder {
 
     private int lastPlace = NONE;
 
-    /** Whether the last series that was found stood right after the one before it. */
-    private boolean inARow;
+    /** The number of the series after the last one found, while those stand in a row. */
+    private int expected = NONE;
 
     private boolean follows;
     private RoaringBitmap asked; // null if all series of the file are
@@ -84,8 +84,9 @@ public final class SeriesFinder {
 
     private int searched(int id) {
         // All series of a measurement, however small a part of the file, stand in a row.
-        if (inARow && lastPlace + 1 < index.seriesCount() && index.idAt(lastPlace + 1) == id) {
-            return ++lastPlace;
+        if (expected != NONE && id == expected) {
+            expected = idAfter(++lastPlace);
+            return lastPlace;
         }
         if (!index.numbers.contains(id)) {
             return NONE;
@@ -97,8 +98,12 @@ public final class SeriesFinder {
         lastFound = found;
         lastNumber = id;
         int place = index.placeOfSorted(found);
-        inARow = place == lastPlace + 1;
+        expected = place == lastPlace + 1 ? idAfter(place) : NONE;
         lastPlace = place;
         return place;
+    }
+
+    private int idAfter(int place) {
+        return place + 1 < index.seriesCount() ? index.idAt(place + 1) : NONE;
     }
 }

@@ -45,20 +45,6 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** A page of versions has fewer rows than are asked for where they are wider. */
     private static final int VALUES_A_ROW = 32;
 
-    /** Fewer series than this are not worth a thread of their own. */
-    private static final int PART_SERIES_MIN = 32;
-
-    /** The same where a row of each is wanted. */
-    private static final int PART_ROWS_MIN = 128;
-
-    /** The same where the first rows of all series are wanted: each part gives that many. */
-    private static final int PART_RANKED_MIN = 32_768;
-
-    /**
-     * Parts among which the first rows that meet a filter are searched: all may have to be read.
-     */
-    private static final int FILTERED_PARTS = 4;
-
     private final Snapshot snapshot;
     private final GridGeometry geometry;
     private final SeriesIndex index;
@@ -361,7 +347,7 @@ public final class LocalView extends IndexedNames implements ShardView {
             lanesOf.put(name, ScanLanes.of(scan, fields(name)));
         }
         LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
-        int count = Math.max(1, Math.min(partsMax, partCount(scan, series)));
+        int count = PartCount.of(scan, within, series, partsMax);
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
             parts.add(new SnapshotPart(within, some, lanes, scan, progress));
@@ -370,15 +356,6 @@ public final class LocalView extends IndexedNames implements ShardView {
             progress.start(lanesOf.keySet(), parts.size());
         }
         return parts;
-    }
-
-    private static int partCount(Scan scan, Candidates series) {
-        int plain = series.size() / (scan.rowsMax() == 1 ? PART_ROWS_MIN : PART_SERIES_MIN);
-        if (!RankedScan.isWorthIt(scan, series)) {
-            return plain;
-        }
-        int searching = scan.filter().isPresent() ? Math.min(plain, FILTERED_PARTS) : 1;
-        return Math.max(searching, series.size() / PART_RANKED_MIN);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.annealdb.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
+import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.Rows;
@@ -11,12 +12,14 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -141,6 +144,38 @@ class FilteredScanTest {
         assertThat(times(fixture.shard, rare, true))
                 .containsOnlyOnce(1L, each + 1L, 2L * each + 1)
                 .hasSizeLessThan(10);
+    }
+
+    @Test
+    void blocksWithoutAValueInTheRangePassCheckpoints() throws IOException {
+        Fixture fixture = new Fixture(3, new TestOptions().rowsPerBlock(256).build());
+        Rows.Builder rows = Rows.builder();
+        Stamp stamp = fixture.rows.anyStamp();
+        for (int time = 0; time < 65_536; time++) {
+            rows.add(
+                    SeriesKey.ofCanonical("m"),
+                    time,
+                    stamp,
+                    Map.of("v", new FieldValue.IntegerValue(time % 2 * 2)));
+        }
+        fixture.shard.store(rows.build());
+        fixture.shard.flush();
+        ShardView.Scan ones =
+                new ShardView.Scan(
+                        new SeriesPredicate.Every(),
+                        List.of("v"),
+                        0,
+                        65_536,
+                        true,
+                        Long.MAX_VALUE,
+                        List.of(new FieldRange("v", 1, 1)));
+        AtomicInteger checks = new AtomicInteger();
+
+        try (ShardView view = fixture.shard.view()) {
+            assertThat(view.parts(ones, 1).get(0).withCheckpoint(checks::incrementAndGet).rows())
+                    .isExhausted();
+        }
+        assertThat(checks).hasValueBetween(5, 50);
     }
 
     @Test

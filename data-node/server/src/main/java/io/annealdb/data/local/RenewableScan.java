@@ -1,5 +1,6 @@
 package io.annealdb.data.local;
 
+import com.google.common.collect.Lists;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -39,6 +40,7 @@ final class RenewableScan implements ColumnStream {
 
     private volatile ShardView view; // null while it has none
     private volatile boolean toBeReleased;
+    private volatile Runnable checkpoint = () -> {};
     private ScanAhead runs; // of the view
     private SeriesColumns next;
     private boolean closed;
@@ -71,18 +73,25 @@ final class RenewableScan implements ColumnStream {
 
     private void read(ShardView from, ShardContent.Scan what) {
         try {
+            List<ShardContent.Part> parts =
+                    lastSeries == null
+                            ? from.parts(what, source.partsMax())
+                            : from.partsAfter(what, lastSeries, lastTime, source.partsMax());
             runs =
                     source.rows(
-                            lastSeries == null
-                                    ? from.parts(what, source.partsMax())
-                                    : from.partsAfter(
-                                            what, lastSeries, lastTime, source.partsMax()),
+                            Lists.transform(
+                                    parts, part -> part.withCheckpoint(() -> checkpoint.run())),
                             what.filter().isPresent() && what.filteredRanking().isPresent());
             view = from;
         } catch (RuntimeException e) {
             from.close();
             throw e;
         }
+    }
+
+    @Override
+    public void setCheckpoint(Runnable checkpoint) {
+        this.checkpoint = checkpoint;
     }
 
     @Override

@@ -9,6 +9,13 @@ import java.util.Iterator;
  * that reads. For one thread. Closing early stops the other side.
  */
 public interface ColumnStream extends Iterator<SeriesColumns>, Closeable {
+    /**
+     * For a scan of this node's copy, which may search for long between two runs.
+     *
+     * @param checkpoint run as it goes on, by any thread; ends it by throwing
+     */
+    default void setCheckpoint(Runnable checkpoint) {}
+
     @Override
     void close();
 }

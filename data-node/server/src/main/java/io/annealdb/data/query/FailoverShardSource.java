@@ -361,6 +361,11 @@ final class FailoverShardSource implements ShardSource {
                 || failure instanceof UncheckedIOException;
     }
 
+    /** Throws if the query is to end; for any thread. */
+    void checkCancelled() {
+        readings.query().check();
+    }
+
     void closed(ResumingScan scan) {
         scans.remove(scan);
     }

@@ -156,6 +156,9 @@ final class ResumingScan implements OpenScan {
     private boolean open() {
         stream = source.read(this::open, () -> null);
         owner = source.owner();
+        if (stream != null) {
+            stream.setCheckpoint(source::checkCancelled);
+        }
         return stream != null;
     }
 

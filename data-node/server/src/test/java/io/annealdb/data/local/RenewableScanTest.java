@@ -1,12 +1,15 @@
 package io.annealdb.data.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.image.FixedClusterView;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.image.ClusterImage;
+import io.annealdb.points.FieldRange;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Rows;
@@ -16,6 +19,12 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.plan.CallSpec;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.plan.ReadTimes;
+import io.annealdb.query.plan.TimeBuckets;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.engine.LocalEngine;
@@ -27,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,5 +184,54 @@ class RenewableScanTest {
             take(rows, Integer.MAX_VALUE, all);
             assertThat(all).hasSize(HOSTS * POINTS);
         }
+    }
+
+    @Test
+    void aSearchThatFindsNothingCanBeEndedAlsoInANewView() throws IOException {
+        ShardContent.Scan nothing =
+                new ShardContent.Scan(
+                        new SeriesPredicate.MeasurementIs("cpu"),
+                        List.of("v"),
+                        0,
+                        1_000,
+                        true,
+                        Long.MAX_VALUE,
+                        List.of(new FieldRange("v", -2, -1)));
+        AtomicInteger checks = new AtomicInteger();
+        try (ColumnStream rows = reads.scan(SHARD, nothing, false)) {
+            rows.setCheckpoint(
+                    () -> {
+                        if (checks.incrementAndGet() > 2) {
+                            throw new CancellationException();
+                        }
+                    });
+            shard.flush();
+            assertThat(reads.releaseOutdatedScans()).isOne();
+            assertThatThrownBy(rows::hasNext).isInstanceOf(CancellationException.class);
+        }
+        assertThat(atOnce(nothing)).isEmpty();
+        assertThat(shard.rest()).as("no view is left open").isTrue();
+    }
+
+    @Test
+    void totalsByStatisticsAlonePassCheckpoints() throws IOException {
+        write("many", 6_400, 1);
+        shard.flush();
+        CallSpec.Aggregate count =
+                new CallSpec.Aggregate(
+                        "count", new ColumnRef("v", FieldType.FLOAT, false), 0, List.of(), 0);
+        Aggregation what =
+                new Aggregation(
+                        List.of(), List.of(count), new ReadTimes(0, 9, TimeBuckets.NONE, true, 0));
+        AtomicInteger checks = new AtomicInteger();
+
+        reads.ask(
+                        SHARD,
+                        new Question.Totals(new SeriesPredicate.MeasurementIs("many"), what),
+                        false,
+                        bytes -> checks.incrementAndGet())
+                .close();
+
+        assertThat(checks).hasValueBetween(100, 1_000);
     }
 }

@@ -374,4 +374,15 @@ class FailoverShardSourceTest {
 
         assertThat(source.series(EVERY)).hasSize(3);
     }
+
+    @Test
+    void aKilledQueryEndsItsScanBetweenTwoRuns() {
+        ShardReadings readings = readings(false);
+        source(readings).scan(FIRST_TIMES).next();
+        first.checkpoint.run();
+
+        readings.query().cancel();
+
+        assertThatThrownBy(first.checkpoint::run).isInstanceOf(QueryException.class);
+    }
 }

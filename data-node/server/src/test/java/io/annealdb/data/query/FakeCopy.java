@@ -54,6 +54,7 @@ final class FakeCopy implements ShardReads {
 
     int calls;
     int openScans;
+    Runnable checkpoint; // of the last scan
 
     /** In the order of their short reads, where one may leave out what another has given. */
     final List<ShardId> limitedAcross = new ArrayList<>();
@@ -131,6 +132,11 @@ final class FakeCopy implements ShardReads {
     }
 
     private final class Runs implements ColumnStream {
+        @Override
+        public void setCheckpoint(Runnable given) {
+            checkpoint = given;
+        }
+
         private final Iterator<SeriesColumns> runs;
         private int delivered;
         private boolean closed;

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.data.peer.AnsweredPoints;
+import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.peer.NodeCalls;
 import io.annealdb.data.peer.ShardDelete;
 import io.annealdb.image.repair.OrderCodec;
@@ -161,12 +162,18 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     @Override
     public void scan(ScanRequest request, StreamObserver<ScanChunk> out) {
-        stream(out, checkpoint -> rows(request).apply(new ShardId(request.getShardId())));
+        stream(
+                out,
+                checkpoint -> rows(request, checkpoint).apply(new ShardId(request.getShardId())));
     }
 
-    private Function<ShardId, EncodedRuns> rows(ScanRequest request) {
+    private Function<ShardId, EncodedRuns> rows(ScanRequest request, Runnable checkpoint) {
         ShardContent.Scan scan = ReadMessages.decode(request);
-        return shard -> EncodedRuns.of(node.scan(shard, scan, request.getAsItIs()));
+        return shard -> {
+            ColumnStream rows = node.scan(shard, scan, request.getAsItIs());
+            rows.setCheckpoint(checkpoint);
+            return EncodedRuns.of(rows);
+        };
     }
 
     @Override
@@ -195,7 +202,7 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     private ShardQueue queue(ReadShardsRequest request, Runnable checkpoint) {
         List<ShardId> shards = request.getShardIdsList().stream().map(ShardId::new).toList();
         return switch (request.getReadCase()) {
-            case SCAN -> ShardQueue.oneByOne(shards, rows(request.getScan()));
+            case SCAN -> ShardQueue.oneByOne(shards, rows(request.getScan(), checkpoint));
             case TOTALS -> {
                 Function<ShardId, GroupTotals> read = totals(request.getTotals(), checkpoint);
                 yield request.getMergeTotals()

@@ -28,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a read at a peer ends, both sides learn it. */
 @Timeout(30)
@@ -75,8 +77,8 @@ class ServedReadTest {
     }
 
     /** Has rows without end, but never enough for a chunk. */
-    private static final class Slow implements ColumnStream {
-        private final CountDownLatch begun = new CountDownLatch(1);
+    private static class Slow implements ColumnStream {
+        final CountDownLatch begun = new CountDownLatch(1);
         private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
         @Override
@@ -97,9 +99,28 @@ class ServedReadTest {
         }
     }
 
-    @Test
-    void aQueryThatIsKilledWaitsNoLongerAndThePeerStops() throws Exception {
-        Slow rows = new Slow();
+    /** Finds no row, and never ends. */
+    private static final class Searching extends Slow {
+        private Runnable checkpoint;
+
+        @Override
+        public void setCheckpoint(Runnable checkpoint) {
+            this.checkpoint = checkpoint;
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (true) {
+                checkpoint.run();
+                begun.countDown();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aQueryThatIsKilledWaitsNoLongerAndThePeerStops(boolean findsRows) throws Exception {
+        Slow rows = findsRows ? new Slow() : new Searching();
         try (ServedCalls peer = new ServedCalls("scan", arguments -> rows);
                 RunningQuery query = queries.serve("SELECT")) {
             CompletableFuture<ColumnStream> reading =

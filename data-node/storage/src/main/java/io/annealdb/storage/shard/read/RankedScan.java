@@ -125,6 +125,7 @@ final class RankedScan {
     private void rank(Iterator<Candidate> series, SeriesPlaces places) {
         List<Rank> batch = new ArrayList<>();
         while (series.hasNext()) {
+            reader.step();
             Rank bound = bound(series.next(), places);
             if (bound != null && isAmongFirst(bound)) {
                 batch.add(bound);

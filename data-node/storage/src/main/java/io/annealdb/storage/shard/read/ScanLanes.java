@@ -141,12 +141,14 @@ final class ScanLanes {
      * @param rowsMax behind which no more are needed
      */
     SeriesColumns next(SeriesKey series, SeriesReader reader, boolean ascending, long rowsMax) {
+        reader.step();
         Run alone = plain ? reader.nextAlone() : null;
         while (alone != null) {
             SeriesColumns wanted = columns(series, alone, ascending);
             if (wanted.size() > 0) {
                 return wanted;
             }
+            reader.step();
             alone = reader.nextAlone();
         }
         return reader.next(rowsMax) ? columns(series, reader.rows()) : null;

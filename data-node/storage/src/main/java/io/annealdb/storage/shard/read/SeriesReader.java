@@ -25,6 +25,8 @@ import java.util.Set;
 
 /** Merges one series after the other out of a snapshot. For one thread. */
 public final class SeriesReader {
+    private static final int STEPS_PER_CHECKPOINT = 32;
+
     private final Snapshot snapshot;
     private final ColumnArrays arrays;
     private final BlockReader[] files;
@@ -36,6 +38,7 @@ public final class SeriesReader {
 
     private final LaneColumns columns = new LaneColumns();
     private BitSet leftOut = new BitSet(0);
+    private int steps;
 
     /** For a view or a digest. */
     public SeriesReader(Snapshot snapshot) {
@@ -132,6 +135,13 @@ public final class SeriesReader {
         }
         cached.forEach(runs -> shapes.addAll(runs.shapes()));
         start(unions.of(shapes), id, cached, deletes, wanted, SeriesMerge.Shortcut.NONE);
+    }
+
+    /** Counts a series or a run that is looked at, whether it gives a row or not. */
+    void step() {
+        if (steps++ % STEPS_PER_CHECKPOINT == 0) {
+            snapshot.checkpoint().run();
+        }
     }
 
     /** Begins a series with some lanes alone. */

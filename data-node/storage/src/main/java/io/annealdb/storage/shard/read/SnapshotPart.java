@@ -33,6 +33,12 @@ final class SnapshotPart implements ShardView.Part {
     }
 
     @Override
+    public ShardView.Part withCheckpoint(Runnable checkpoint) {
+        return new SnapshotPart(
+                snapshot.withCheckpoint(checkpoint), series, lanesOf, scan, progress);
+    }
+
+    @Override
     public Iterator<SeriesColumns> rows() {
         if (RankedScan.isWorthIt(scan, series)) {
             return RankedScan.rows(snapshot, series, lanesOf, scan);
@@ -70,6 +76,7 @@ final class SnapshotPart implements ShardView.Part {
         Iterator<Candidate> all =
                 edges == null ? PrefetchedSeries.of(snapshot, series, wanted) : series.iterator();
         while (all.hasNext()) {
+            reader.step();
             Candidate each = all.next();
             places.find(each.id());
             ScanLanes lanes = lanesOf.of(each.key());

@@ -98,6 +98,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
         }
         given = 0;
         while (series.hasNext()) {
+            reader.step();
             current = series.next();
             places.find(current.id());
             lanes = lanesOf.of(current.key());

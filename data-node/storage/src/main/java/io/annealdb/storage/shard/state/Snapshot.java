@@ -18,6 +18,7 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param flushing the cache that is on its way into a file; null if there is none
  * @param undeleted by series number; true only if no delete hides any of its rows
+ * @param checkpoint run by its readers every few series and blocks; ends them by throwing
  */
 public record Snapshot(
         List<ShardFile> files,
@@ -26,7 +27,8 @@ public record Snapshot(
         RowCache flushing,
         long flushingMark,
         KeptDeletes kept,
-        IntPredicate undeleted)
+        IntPredicate undeleted,
+        Runnable checkpoint)
         implements Closeable {
 
     public static Snapshot of(
@@ -39,7 +41,8 @@ public record Snapshot(
                 flushing,
                 flushing == null ? 0 : flushing.mark(),
                 kept,
-                id -> false);
+                id -> false,
+                () -> {});
     }
 
     /** Itself, to be closed once more. */
@@ -50,7 +53,7 @@ public record Snapshot(
 
     /** Files alone, which the caller keeps open. */
     public static Snapshot ofFiles(List<ShardFile> files, KeptDeletes deletes) {
-        return new Snapshot(files, new RowCache(), 0, null, 0, deletes, id -> false);
+        return new Snapshot(files, new RowCache(), 0, null, 0, deletes, id -> false, () -> {});
     }
 
     /**
@@ -63,12 +66,20 @@ public record Snapshot(
 
     /** The same for a reader who knows series that no delete reaches; not to be closed. */
     public Snapshot withUndeleted(IntPredicate series) {
-        return new Snapshot(files, active, activeMark, flushing, flushingMark, kept, series);
+        return new Snapshot(
+                files, active, activeMark, flushing, flushingMark, kept, series, checkpoint);
+    }
+
+    /** The same for one scan; not to be closed. */
+    public Snapshot withCheckpoint(Runnable check) {
+        return new Snapshot(
+                files, active, activeMark, flushing, flushingMark, kept, undeleted, check);
     }
 
     /** The same without its files; not to be closed. */
     public Snapshot withoutFiles() {
-        return new Snapshot(List.of(), active, activeMark, flushing, flushingMark, kept, undeleted);
+        return new Snapshot(
+                List.of(), active, activeMark, flushing, flushingMark, kept, undeleted, checkpoint);
     }
 
     /**
@@ -100,7 +111,15 @@ public record Snapshot(
         }
         return within.size() == files.size()
                 ? this
-                : new Snapshot(within, active, activeMark, flushing, flushingMark, kept, undeleted);
+                : new Snapshot(
+                        within,
+                        active,
+                        activeMark,
+                        flushing,
+                        flushingMark,
+                        kept,
+                        undeleted,
+                        checkpoint);
     }
 
     private static boolean overlaps(RowCache cache, Times times) {

@@ -60,7 +60,7 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
             Comparators.lexicographical(Comparator.<String>naturalOrder());
 
     /** Combinations of tags beyond those of the result that are not worth a pruning. */
-    private static final int SPARE_QUEUES = 32;
+    private static final int SPARE_QUEUES = 4;
 
     private final boolean top;
     private final int count;
@@ -73,6 +73,11 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
 
     private long places;
     private long valueBytes;
+
+    /** The series of the last run, which mostly has many buckets, and its values of the tags. */
+    private SeriesKey lastSeries;
+
+    private List<String> lastTags = List.of();
 
     ExtremesPartial(Aggregate call, PickedRow beside) {
         super((int) call.parameter());
@@ -96,14 +101,20 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         Column column = run.columns()[columnIndex];
+        int best = bestRow(column, run.times(), from, to);
         Point floor = floor(slot);
-        if (floor != null && !anyMayBeat(column, run.times(), from, to, floor)) {
+        if (best < 0 || floor != null && !mayBeat(column.bits()[best], run.times()[best], floor)) {
             return;
         }
         List<String> tags = tagsOf(run.series());
         Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
+        if (here.size() == count
+                && !mayBeat(column.bits()[best], run.times()[best], here.element())) {
+            return;
+        }
         SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
-        for (int row = from; row < to; row++) {
+        int end = count == 1 ? best + 1 : to;
+        for (int row = count == 1 ? best : from; row < end; row++) {
             Point worst = here.size() < count ? floor : here.element();
             if (column.has(row)
                     && (worst == null || mayBeat(column.bits()[row], run.times()[row], worst))) {
@@ -143,18 +154,34 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
     }
 
     private List<String> tagsOf(SeriesKey series) {
-        return call.per().isEmpty()
-                ? List.of()
-                : Each.map(call.per(), tag -> series.tag(tag.name()));
+        if (series != lastSeries && !call.per().isEmpty()) {
+            lastSeries = series;
+            lastTags = Each.map(call.per(), tag -> series.tag(tag.name()));
+        }
+        return lastTags;
     }
 
-    private boolean anyMayBeat(Column column, long[] times, int from, int to, Point worst) {
+    /** The first of those that no other row beats; negative if none has a value. */
+    private int bestRow(Column column, long[] times, int from, int to) {
+        boolean floats = column.type() == FieldType.FLOAT;
+        long[] bits = column.bits();
+        int best = -1;
         for (int row = from; row < to; row++) {
-            if (column.has(row) && mayBeat(column.bits()[row], times[row], worst)) {
-                return true;
+            if (!column.has(row)) {
+                continue;
+            }
+            int order = best < 0 ? 0 : compare(floats, bits[row], bits[best]);
+            if (best < 0 || (order == 0 ? times[row] < times[best] : order > 0 == top)) {
+                best = row;
             }
         }
-        return false;
+        return best;
+    }
+
+    private static int compare(boolean floats, long a, long b) {
+        return floats
+                ? compare(Double.longBitsToDouble(a), Double.longBitsToDouble(b))
+                : Long.compare(a, b);
     }
 
     /** The two zeros are equal. */

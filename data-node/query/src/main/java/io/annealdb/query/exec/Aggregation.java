@@ -146,7 +146,7 @@ public record Aggregation(
     }
 
     /** Whether a selector's result may stand at the time of its point, not of its bucket. */
-    boolean showsPointTime() {
+    public boolean showsPointTime() {
         return times.interval() == 0 && calls.size() == 1;
     }
 

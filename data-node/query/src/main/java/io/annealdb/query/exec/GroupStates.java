@@ -11,6 +11,8 @@ import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
+import io.annealdb.query.partial.QuantilePartial;
+import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.plan.BucketFinder;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -403,6 +406,14 @@ final class GroupStates {
                 .flatMap(List::stream)
                 .mapToLong(PartialAggregate.Result::time)
                 .findFirst();
+    }
+
+    /** Of a percentile over the whole range, whose point is not shown. */
+    Optional<ValueRank> valueRank(int group, Aggregate spec) {
+        int[] slots = buckets.of(group);
+        return slots.length == 0
+                ? Optional.empty()
+                : ((QuantilePartial) states.get(indexOf(spec))).valueRank(slots[0]);
     }
 
     /** An unbounded range begins in 1970, to the eye. */

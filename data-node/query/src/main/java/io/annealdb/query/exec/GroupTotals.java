@@ -16,12 +16,14 @@ import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.HeldGroups.Stretch;
 import io.annealdb.query.partial.PickedRow;
+import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
@@ -300,6 +302,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 Iterators.transform(
                         stretches(group).iterator(),
                         stretch -> stretch.states().eachPoint(stretch.group(), call)));
+    }
+
+    /** As {@link GroupStates#valueRank}. */
+    public Optional<ValueRank> valueRank(GroupKey group, Aggregate call) {
+        return stretches(group).stream()
+                .findFirst()
+                .flatMap(stretch -> stretch.states().valueRank(stretch.group(), call));
     }
 
     /** Whether a group may have too many buckets for memory, and so for {@link #results}. */

@@ -150,7 +150,7 @@ final class HeldPoints {
     /** Writes down what stands beside points, each with its length before it; where each begins. */
     private long[] besideTo(Spill where) {
         long[] places = new long[size];
-        ByteWriter out = new ByteWriter(BESIDE_BYTES);
+        ByteWriter out = new ByteWriter((int) Math.min(besideBytes, BESIDE_BYTES));
         ByteWriter one = new ByteWriter(64);
         for (int from = 0, to; from < size; from = to) {
             out.clear();
@@ -203,8 +203,8 @@ final class HeldPoints {
         long left = place;
         for (int segment = 0; segment < segmentsEnd; segment += SEGMENT) {
             long points = segments[segment + 1];
-            long[] some = new long[PIECE_POINTS];
-            long[] theirTimes = new long[PIECE_POINTS];
+            long[] some = new long[(int) Math.min(points, PIECE_POINTS)];
+            long[] theirTimes = new long[some.length];
             for (long from = 0; from < points; from += PIECE_POINTS) {
                 int count = (int) Math.min(PIECE_POINTS, points - from);
                 long at = segments[segment] + from * Long.BYTES;

@@ -66,6 +66,28 @@ final class KeyBag implements RankSearch.Source {
         return new RankSearch(this, count, place, SELECTED_MAX).key();
     }
 
+    /** How many keys are less than one. */
+    long countBelow(long key) {
+        long[] below = {0};
+        forEach(
+                new RankSearch.Sink() {
+                    @Override
+                    public void listed(long[] keys, int length) {
+                        for (int at = 0; at < length; at++) {
+                            below[0] += keys[at] < key ? 1 : 0;
+                        }
+                    }
+
+                    @Override
+                    public void counted(long[] pairs, int length) {
+                        for (int at = 0; at < length; at += 2) {
+                            below[0] += pairs[at] < key ? pairs[at + 1] : 0;
+                        }
+                    }
+                });
+        return below[0];
+    }
+
     /** The key before a place, and the one at it. */
     long[] keysUpTo(long place) {
         RankSearch search = new RankSearch(this, count, place, SELECTED_MAX);

@@ -8,6 +8,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A percentile whose point is shown: that needs all numbers of a bucket with their times. It grows
@@ -159,8 +160,24 @@ final class PercentilePointPartial implements PartialAggregate {
                         less[0] += some[i] < number ? 1 : 0;
                     }
                 });
-        long equal = here.countOf(number);
-        long place = at - less[0];
+        return amongEqual(here, number, here.countOf(number), at - less[0]);
+    }
+
+    /** Of a slot that has only points of that value; empty if they are too few. */
+    Optional<Result> result(int slot, ValueRank wanted) {
+        HeldPoints here = at(slot);
+        return wanted.equalBefore() < here.count()
+                ? Optional.of(
+                        amongEqual(
+                                here, ordered(wanted.bits()), here.count(), wanted.equalBefore()))
+                : Optional.empty();
+    }
+
+    /**
+     * @param equal how many points have the number
+     * @param place among these
+     */
+    private Result amongEqual(HeldPoints here, long number, long equal, long place) {
         long byTime = ascending ? place : equal - 1 - place;
         long time =
                 new RankSearch(sink -> giveTimes(here, number, sink), equal, byTime, atOnce).key();

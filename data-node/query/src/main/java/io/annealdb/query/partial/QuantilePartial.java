@@ -9,12 +9,13 @@ import io.annealdb.query.Spill;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * median(), and percentile() where the answer shows nothing of its point but the value. So values
  * are kept without their times and equal ones counted, and the state can be sent.
  */
-final class QuantilePartial implements PartialAggregate {
+public final class QuantilePartial implements PartialAggregate {
     /** Of a bag without keys. */
     private static final int BAG_BYTES = 88;
 
@@ -147,6 +148,17 @@ final class QuantilePartial implements PartialAggregate {
         }
         long bits = Values.ordered(floats, bag.keyAt(place));
         return Result.of(Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, bits, null));
+    }
+
+    /** Of a percentile; empty where it has no result. */
+    public Optional<ValueRank> valueRank(int slot) {
+        KeyBag bag = at(slot);
+        long place = placeOf(rank, bag.count());
+        if (place < 0) {
+            return Optional.empty();
+        }
+        long key = bag.keyAt(place);
+        return Optional.of(new ValueRank(Values.ordered(floats, key), place - bag.countBelow(key)));
     }
 
     /** Which of so many values in order is a percentile, from 0; negative if none is. */

@@ -80,7 +80,7 @@ public final class Values {
     }
 
     /** What a value takes, about; none for null. */
-    static long heapBytes(Object value) {
+    public static long heapBytes(Object value) {
         if (value instanceof Object[] several) {
             long bytes = 16;
             for (Object each : several) {

@@ -45,7 +45,7 @@ public final class MeasurementRead {
     private final Set<String> names;
     private final Map<String, FieldType> fieldsOfStatement;
     private final SeriesFilter filter;
-    private final List<FieldRange> ranges;
+    private List<FieldRange> ranges;
     private final CompiledSelect select;
     private final Budget budget;
     private List<ColumnReader.Wanted> wanted = List.of();
@@ -181,6 +181,22 @@ public final class MeasurementRead {
     MeasurementRead among(SeriesPredicate some) {
         MeasurementRead other = from(sources());
         other.picked = some;
+        return other;
+    }
+
+    /**
+     * The same for a reader who needs only the rows with a number in a range; others may come too.
+     *
+     * @param type in which the field is read: shards compare values as they are stored
+     */
+    public MeasurementRead within(FieldRange range, FieldType type) {
+        if (found.fields().get(range.field()) != type
+                || found.mixedFields().contains(range.field())) {
+            return this;
+        }
+        MeasurementRead other = from(sources());
+        other.ranges = new ArrayList<>(ranges);
+        other.ranges.add(range);
         return other;
     }
 

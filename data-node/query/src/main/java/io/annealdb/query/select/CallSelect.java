@@ -9,6 +9,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
@@ -28,6 +29,7 @@ import io.annealdb.query.rows.SourceScans;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,6 +46,7 @@ final class CallSelect extends SelectRun {
     private BoundSelect bound;
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
+    private Map<GroupKey, CallPoint> percentiles; // where two passes have found them; else null
     private GroupValues stored; // where values are needed as they are stored; else null
     private GroupUnion union; // where one scan has read them beside totals; else null
     private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
@@ -182,6 +185,9 @@ final class CallSelect extends SelectRun {
 
     /** The groups that have rows, where no call needs stored values. */
     private Iterator<GroupKey> ofAggregates() {
+        if (bound.calls().size() == 1 && PercentileSearch.fits(whatIsAsked(), reads)) {
+            return ofPercentile();
+        }
         BoundSelect whole = bound;
         bound = narrowed();
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
@@ -191,6 +197,26 @@ final class CallSelect extends SelectRun {
         if (bound != whole && !totals.hasAllResults()) {
             bound = whole;
             totals.close();
+            totals = aggregated(null);
+        }
+        return totals.keys();
+    }
+
+    private Iterator<GroupKey> ofPercentile() {
+        PercentileSearch search =
+                new PercentileSearch(
+                        whatIsAsked(),
+                        PickedRow.of(bound),
+                        groupsAscend(),
+                        withValues(),
+                        shards,
+                        context);
+        totals = search.inOnePass().orElse(null);
+        if (totals == null) {
+            percentiles = search.inTwoPasses().orElse(null);
+            if (percentiles != null) {
+                return percentiles.keySet().iterator();
+            }
             totals = aggregated(null);
         }
         return totals.keys();
@@ -239,6 +265,9 @@ final class CallSelect extends SelectRun {
 
     /** What aggregates come to in a group. */
     private Function<CallSpec.Aggregate, CallPoints> results(GroupKey group, QueryContext held) {
+        if (percentiles != null) {
+            return call -> CallPoints.of(List.of(percentiles.get(group)));
+        }
         if (totals != null) {
             boolean alone = bound.calls().size() == 1;
             return call ->

@@ -37,6 +37,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URL;
+import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -46,6 +47,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 
 /**
  * A database in memory that nobody else sees: some machines' load in a shard for each of four days.
@@ -68,8 +70,12 @@ final class Example implements WarmUp.Database {
     /** Two for each node: it merges their names. */
     private static final int DAYS = 4;
 
+    /** Queries after which their forms repeat; a prime, so that each statement meets both. */
+    private static final int FORMS = 7;
+
     private final Deque<Closeable> opened = new ArrayDeque<>();
     private final HttpServer server;
+    private int asked;
 
     /**
      * @param hasPeer whether every other shard lies on another node, which is asked over a
@@ -161,18 +167,29 @@ final class Example implements WarmUp.Database {
                 id, range, List.of(new ShardInfo(new ShardId(id), owners, grid, 0)));
     }
 
+    /** In turn as scripts ask, with times as text, and as Grafana does. */
     @Override
     public String ask(String statement) throws IOException {
+        return ask(statement, asked++ % FORMS >= FORMS / 2);
+    }
+
+    /**
+     * @param asDashboard with times as numbers, and compressed
+     */
+    String ask(String statement, boolean asDashboard) throws IOException {
         URL query =
                 new URL(
                         "http",
                         InetAddress.getLoopbackAddress().getHostAddress(),
                         server.port(),
-                        "/query?epoch=ns&db="
+                        (asDashboard ? "/query?epoch=ms&db=" : "/query?db=")
                                 + DATABASE
                                 + "&q="
                                 + URLEncoder.encode(statement, StandardCharsets.UTF_8));
-        try (InputStream answer = query.openConnection(Proxy.NO_PROXY).getInputStream()) {
+        URLConnection call = query.openConnection(Proxy.NO_PROXY);
+        call.setRequestProperty("Accept-Encoding", asDashboard ? "gzip" : "identity");
+        try (InputStream sent = call.getInputStream();
+                InputStream answer = asDashboard ? new GZIPInputStream(sent) : sent) {
             return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -23,13 +23,14 @@ class ExampleTest {
                 Example here = new Example(threads, clock, false);
                 Example there = new Example(threads, clock, true)) {
             for (String statement : statements) {
-                assertThat(here.ask(statement))
+                assertThat(here.ask(statement, false))
                         .as(statement)
                         .contains("\"values\":[[")
                         .doesNotContain("error")
-                        .isEqualTo(there.ask(statement));
+                        .isEqualTo(there.ask(statement, false));
+                assertThat(here.ask(statement, true)).as(statement).contains("\"values\":[[");
             }
-            assertThat(there.ask("SELECT count(idle) FROM load WHERE time < 1d"))
+            assertThat(there.ask("SELECT count(idle) FROM load WHERE time < 1d", true))
                     .contains("[[0," + Example.MACHINES * Example.ROWS + "]]");
             assertThat(here.ask("DROP DATABASE example")).contains("error");
         }

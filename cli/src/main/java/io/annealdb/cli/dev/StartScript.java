@@ -38,6 +38,11 @@ final class StartScript {
                     "-XX:MaxInlineLevel=",
                     "-XX:FreqInlineSize=",
                     "-XX:InlineSmallCode=",
+                    "-XX:-C1UpdateMethodData",
+                    "-XX:TypeProfileLevel=",
+                    "-XX:MinInlin",
+                    "-XX:InlineFrequency",
+                    "-XX:MaxTrivialSize=",
                     "-XX:+UseTransparentHugePages");
 
     private StartScript() {}

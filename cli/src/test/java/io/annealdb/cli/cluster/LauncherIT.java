@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -41,5 +43,23 @@ class LauncherIT {
         assertThat(dir.resolve("run").resolve("data-1.start"))
                 .content()
                 .contains("-XX:GCLockerRetryAllocationCount=100");
+    }
+
+    /** Some of them without the others would leave the second compiler without profiles. */
+    @Test
+    @Tag("long")
+    void nodesOfADevClusterGetAllSettingsOfTheCompilers(@TempDir Path dir) throws IOException {
+        try (DevCluster cluster = DevCluster.start(dir, 1, 1)) {
+            ProcessHandle node = ProcessHandle.of(cluster.pid("data-1")).orElseThrow();
+            assertThat(compilerFlags(node))
+                    .isNotEmpty()
+                    .isEqualTo(compilerFlags(node.parent().orElseThrow()));
+        }
+    }
+
+    private static List<String> compilerFlags(ProcessHandle process) {
+        return Stream.of(process.info().arguments().orElseThrow())
+                .filter(flag -> flag.matches("-XX:[^=]*(Tier\\d|C1|Inlin|Profile|Trivial).*"))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The types of expressions whose names are typed. */
 final class ExprTypes {
@@ -25,9 +26,8 @@ final class ExprTypes {
             return of(paren.inner(), binder);
         }
         if (expr instanceof Expr.Call call) {
-            return MathFunction.named(call.name())
-                    .map(function -> math(call, function, binder))
-                    .orElseGet(() -> result(call, binder));
+            Optional<MathFunction> function = MathFunction.named(call.name());
+            return function.isPresent() ? math(call, function.get(), binder) : result(call, binder);
         }
         return expr instanceof Expr.Binary binary ? binary(binary, binder) : literal(expr);
     }

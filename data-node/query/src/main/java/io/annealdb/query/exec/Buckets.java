@@ -1,24 +1,31 @@
 package io.annealdb.query.exec;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Numbers the time buckets of all groups of a statement in the order in which they are met: each
  * has a slot. For all groups together, since there may be very many with a bucket or two.
+ *
+ * <p>The slots of a group are a circular list in order of time. Shards come in any order, but each
+ * brings neighbouring buckets, so a short walk finds where one belongs. Where walks get long, a
+ * hash table finds slots, and the lists lose their order.
  */
 final class Buckets {
     private static final int NONE = -1;
 
+    /** How far a search may walk on average. */
+    private static final int STEPS_A_SEARCH = 4;
+
     private final boolean ascending;
     private int[] groups = new int[8];
     private long[] starts = new long[8];
-    private int[] before = new int[8]; // the slot of the same group that was met before
+    private int[] next = new int[8]; // of the same group; after its tail comes its first
     private int size;
-    private int[] newest = filled(8); // slot, by group
+    private int[] tails = filled(8); // by group
     private int last = NONE;
+    private long stepsLeft;
 
-    /** Whether no group has gone back in time, so that its newest slot is its last one. */
+    /** Whether all lists are in order of time. */
     private boolean inOrder = true;
 
     private int[] table = filled(16); // slot at each hash place, of those that were entered
@@ -45,45 +52,69 @@ final class Buckets {
     }
 
     private int find(int group, long start) {
-        int known = group < newest.length ? newest[group] : NONE;
-        if (known == NONE || inOrder && isBehind(start, starts[known])) {
-            return add(group, start);
+        stepsLeft += STEPS_A_SEARCH;
+        int tail = tail(group);
+        if (tail == NONE || inOrder && isAfter(start, starts[tail])) {
+            return append(group, start);
         }
-        if (starts[known] == start) {
-            return known;
+        if (starts[tail] == start) {
+            return tail;
         }
-        int following = last + 1; // where a series goes through the buckets of one before it
-        if (following < size && starts[following] == start && groups[following] == group) {
+        int before = groups[last] == group && isAfter(start, starts[last]) ? last : tail;
+        while (inOrder && stepsLeft > 0 && isAfter(start, starts[next[before]])) {
+            before = next[before];
+            stepsLeft--;
+        }
+        int following = next[before];
+        if (starts[following] == start) {
             return following;
         }
+        return inOrder && isAfter(starts[following], start)
+                ? insert(group, start, before)
+                : lookUp(group, start);
+    }
+
+    private int lookUp(int group, long start) {
         enterAll();
         int found = table[place(group, start)];
         if (found != NONE) {
             return found;
         }
         inOrder = false;
-        return add(group, start);
+        return append(group, start);
     }
 
-    private boolean isBehind(long start, long other) {
+    private boolean isAfter(long start, long other) {
         return ascending ? start > other : start < other;
     }
 
-    private int add(int group, long start) {
+    private int append(int group, long start) {
+        while (group >= tails.length) {
+            int known = tails.length;
+            tails = Arrays.copyOf(tails, known * 2);
+            Arrays.fill(tails, known, tails.length, NONE);
+        }
+        tails[group] = insert(group, start, tails[group]);
+        return tails[group];
+    }
+
+    /**
+     * @param before the slot that the new one follows; {@link #NONE} if the group has none
+     */
+    private int insert(int group, long start, int before) {
         if (size == starts.length) {
             groups = Arrays.copyOf(groups, size * 2);
             starts = Arrays.copyOf(starts, size * 2);
-            before = Arrays.copyOf(before, size * 2);
-        }
-        while (group >= newest.length) {
-            int known = newest.length;
-            newest = Arrays.copyOf(newest, known * 2);
-            Arrays.fill(newest, known, newest.length, NONE);
+            next = Arrays.copyOf(next, size * 2);
         }
         groups[size] = group;
         starts[size] = start;
-        before[size] = newest[group];
-        newest[group] = size;
+        if (before == NONE) {
+            next[size] = size;
+        } else {
+            next[size] = next[before];
+            next[before] = size;
+        }
         return size++;
     }
 
@@ -121,28 +152,26 @@ final class Buckets {
 
     /** Whether a group has a slot. */
     boolean any(int group) {
-        return newest(group) != NONE;
+        return tail(group) != NONE;
     }
 
-    /** How many slots a group has. */
-    private int count(int group) {
-        int count = 0;
-        for (int slot = newest(group); slot != NONE; slot = before[slot]) {
+    private int tail(int group) {
+        return group < tails.length ? tails[group] : NONE;
+    }
+
+    /** The slots of a group, in any order. */
+    int[] of(int group) {
+        int tail = tail(group);
+        if (tail == NONE) {
+            return new int[0];
+        }
+        int count = 1;
+        for (int slot = next[tail]; slot != tail; slot = next[slot]) {
             count++;
         }
-        return count;
-    }
-
-    private int newest(int group) {
-        return group < newest.length ? newest[group] : NONE;
-    }
-
-    /** The slots of a group, in the order in which they were met. */
-    int[] of(int group) {
-        int count = count(group);
         int[] slots = new int[count];
-        for (int slot = newest(group); slot != NONE; slot = before[slot]) {
-            slots[--count] = slot;
+        for (int i = 0, slot = next[tail]; i < count; i++, slot = next[slot]) {
+            slots[i] = slot;
         }
         return slots;
     }
@@ -150,12 +179,16 @@ final class Buckets {
     /** The slots of a group in the statement's order of time. */
     int[] inOrder(int group) {
         int[] slots = of(group);
-        return inOrder
-                ? slots
-                : IntStream.of(slots)
-                        .boxed()
-                        .sorted((a, b) -> Long.compare(starts[a], starts[b]) * (ascending ? 1 : -1))
-                        .mapToInt(Integer::intValue)
-                        .toArray();
+        if (inOrder || slots.length < 2) {
+            return slots;
+        }
+        long[] sorted = new long[slots.length];
+        Arrays.setAll(sorted, i -> starts[slots[i]]);
+        Arrays.sort(sorted);
+        enterAll();
+        for (int i = 0; i < slots.length; i++) {
+            slots[ascending ? i : slots.length - 1 - i] = table[place(group, sorted[i])];
+        }
+        return slots;
     }
 }

@@ -3,11 +3,13 @@ package io.annealdb.query.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Each bucket of each group has one slot, in whatever order they are met. */
@@ -45,6 +47,24 @@ class BucketsTest {
                 }
                 assertThat(found).isEqualTo(wanted);
             }
+        }
+    }
+
+    @Test
+    void shardsComeInAnyOrder() {
+        for (int seed = 0; seed < 50; seed++) {
+            List<Integer> shards = new ArrayList<>(List.of(0, 1, 2, 3, 4, 5));
+            Collections.shuffle(shards, new Random(seed));
+            Buckets buckets = new Buckets(true);
+            for (int shard : shards) {
+                for (int group = 0; group < 3; group++) {
+                    for (int start = 20 * shard; start <= 20 * shard + 20; start++) {
+                        assertThat(buckets.start(buckets.slot(group, start))).isEqualTo(start);
+                    }
+                }
+            }
+            assertThat(Arrays.stream(buckets.inOrder(seed % 3)).mapToLong(buckets::start).toArray())
+                    .isEqualTo(LongStream.rangeClosed(0, 120).toArray());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.annealdb.data.peer.WorkProgress;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.ScanChunk;
 import io.grpc.Status;
@@ -21,7 +22,7 @@ final class ScanAnswer {
     private final ServerCallStreamObserver<ScanChunk> stream; // written to under the lock of this
     private final ReadyGate gate = new ReadyGate();
     private final Scheduler scheduler;
-    private volatile boolean goesOn;
+    private final WorkProgress progress = new WorkProgress();
     private boolean over;
 
     /** To be made in the thread that the call came in. */
@@ -35,12 +36,11 @@ final class ScanAnswer {
 
     /** The work has got on by a bit. */
     void goesOn() {
-        goesOn = true;
+        progress.checkpoint();
     }
 
     private synchronized void tell() {
-        if (goesOn && !over && stream.isReady()) {
-            goesOn = false;
+        if (!over && stream.isReady() && progress.poll()) {
             stream.onNext(ScanChunk.getDefaultInstance());
         }
     }
@@ -64,6 +64,7 @@ final class ScanAnswer {
 
     /** Sends all, then ends the call; it fails as the source does. */
     void send(Supplier<EncodedRuns> source) {
+        progress.begin();
         Scheduler.Task telling = scheduler.every(SIGN_OF_LIFE, this::tell);
         try (EncodedRuns runs = source.get()) {
             ScanChunk.Builder chunk = ScanChunk.newBuilder();

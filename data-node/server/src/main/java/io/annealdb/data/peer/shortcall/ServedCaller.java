@@ -1,5 +1,6 @@
 package io.annealdb.data.peer.shortcall;
 
+import io.annealdb.data.peer.WorkProgress;
 import io.annealdb.data.peer.shortcall.Frames.Frame;
 import io.annealdb.wire.ClientRequest;
 import io.annealdb.wire.Identity;
@@ -33,10 +34,11 @@ final class ServedCaller {
     private final ShortCallServer.Service service;
     private final long idleLooksMax;
     private final Executor writers;
+    private final WorkProgress progress = new WorkProgress();
     private boolean takesSigns;
     private volatile boolean answering;
     private volatile boolean asked; // since the last look
-    private volatile boolean gotOn;
+
     private volatile boolean gone;
     private int looks; // in a row at which it was idle, or answering; for the thread that looks
     private boolean wasAnswering; // as looks
@@ -79,7 +81,7 @@ final class ServedCaller {
         while (true) {
             Frame question = read(QUESTION_BYTES_MAX);
             asked = true;
-            gotOn = true;
+            progress.begin();
             answering = true;
             identity.incoming(question.envelope());
             byte[] answer;
@@ -95,7 +97,7 @@ final class ServedCaller {
         if (gone) {
             throw new CancellationException("nobody waits for this answer");
         }
-        gotOn = true;
+        progress.checkpoint();
     }
 
     /** To be called now and then, by one thread at a time. */
@@ -107,8 +109,7 @@ final class ServedCaller {
         if (!now && looks > idleLooksMax) {
             disconnect.run();
         }
-        if (now && looks > 0 && takesSigns && gotOn) {
-            gotOn = false;
+        if (now && looks > 0 && takesSigns && progress.poll()) {
             writers.execute(this::writeSignOfLife);
         }
     }

@@ -68,6 +68,9 @@ class ShortCallsTest {
 
     private byte[] answer(String question, Runnable goesOn) {
         asked.add(question);
+        while (question.equals("busy") && done.getCount() > 0) {
+            Thread.onSpinWait();
+        }
         try {
             while (question.startsWith("long") && !done.await(1, TimeUnit.MILLISECONDS)) {
                 goesOn.run();
@@ -320,6 +323,16 @@ class ShortCallsTest {
             }
             done.countDown();
             assertThat(before.read(100).get().body()).asString(UTF_8).isEqualTo("long before!");
+        }
+    }
+
+    @Test
+    void workWithoutACheckpointGivesSignsOfLife() throws IOException {
+        try (Frames caller = raw("the key\1".getBytes(UTF_8))) {
+            caller.write(new Anybody().outgoing(), "busy".getBytes(UTF_8));
+            for (int sign = 0; sign < 5; sign++) {
+                assertThat(caller.read(100)).isEmpty();
+            }
         }
     }
 

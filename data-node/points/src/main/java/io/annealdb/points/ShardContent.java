@@ -236,17 +236,6 @@ public interface ShardContent extends NameSource {
          * out (rules.md S5).
          */
         Iterator<SeriesColumns> rows();
-
-        /**
-         * The same part for a reader who must notice that it goes on: a search may give no row for
-         * minutes.
-         *
-         * @param checkpoint run every few series and blocks by the thread that reads; ends it by
-         *     throwing
-         */
-        default Part withCheckpoint(Runnable checkpoint) {
-            return this;
-        }
     }
 
     /**

@@ -24,6 +24,14 @@ import java.util.SortedSet;
  * ShardHealth#DAMAGED}.
  */
 public interface ShardView extends ShardContent, Closeable {
+    /**
+     * For a reader who must notice that it goes on: a search may find nothing for minutes.
+     *
+     * @param checkpoint run every few names, series and blocks by each thread that reads; ends it
+     *     by throwing
+     */
+    void setCheckpoint(Runnable checkpoint);
+
     /** Measurements of which a point is visible; sorted. */
     default SortedSet<String> measurements() {
         return measurements(new SeriesPredicate.Every());

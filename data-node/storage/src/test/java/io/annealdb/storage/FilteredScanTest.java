@@ -172,8 +172,8 @@ class FilteredScanTest {
         AtomicInteger checks = new AtomicInteger();
 
         try (ShardView view = fixture.shard.view()) {
-            assertThat(view.parts(ones, 1).get(0).withCheckpoint(checks::incrementAndGet).rows())
-                    .isExhausted();
+            view.setCheckpoint(checks::incrementAndGet);
+            assertThat(view.scan(ones)).isExhausted();
         }
         assertThat(checks).hasValueBetween(5, 50);
     }

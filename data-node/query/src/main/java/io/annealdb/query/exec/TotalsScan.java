@@ -36,7 +36,7 @@ final class TotalsScan {
                         : PARTS_A_THREAD * means.threads();
         List<Callable<GroupTotals>> parts = new ArrayList<>();
         for (ShardContent.Part part : copy.parts(localScan(copy), partsMax)) {
-            parts.add(() -> total(part.withCheckpoint(() -> holding.accept(0))));
+            parts.add(() -> total(part));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
         GroupTotals all = new GroupTotals(what, holding);

@@ -110,6 +110,7 @@ public final class LocalReads implements ShardReads {
     @Override
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
         try (ShardView view = view(shard, asItIs)) {
+            view.setCheckpoint(() -> holding.accept(0));
             return question.answer(view, new Question.Means(helpers::execute, cores, holding));
         } catch (DamagedException e) {
             throw damaged(shard, e);

@@ -1,6 +1,5 @@
 package io.annealdb.data.local;
 
-import com.google.common.collect.Lists;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -41,7 +40,7 @@ final class RenewableScan implements ColumnStream {
     private volatile ShardView view; // null while it has none
     private volatile boolean toBeReleased;
     private volatile Runnable checkpoint = () -> {};
-    private ScanAhead runs; // of the view
+    private ScanAhead runs; // of the view; null until it is read
     private SeriesColumns next;
     private boolean closed;
 
@@ -56,11 +55,7 @@ final class RenewableScan implements ColumnStream {
     static RenewableScan begin(
             ShardView first, ShardContent.Scan scan, Source source, OpenScans all) {
         RenewableScan begun = new RenewableScan(source, scan, all);
-        try {
-            begun.read(first, scan);
-        } catch (DamagedException e) {
-            throw source.damaged(e);
-        }
+        begun.view = first;
         all.add(begun);
         return begun;
     }
@@ -71,20 +66,19 @@ final class RenewableScan implements ColumnStream {
         this.all = all;
     }
 
-    private void read(ShardView from, ShardContent.Scan what) {
+    /** Finding the series may take long, so it waits for the reader's checkpoint. */
+    private void read(ShardContent.Scan what) {
+        view.setCheckpoint(() -> checkpoint.run());
         try {
             List<ShardContent.Part> parts =
                     lastSeries == null
-                            ? from.parts(what, source.partsMax())
-                            : from.partsAfter(what, lastSeries, lastTime, source.partsMax());
+                            ? view.parts(what, source.partsMax())
+                            : view.partsAfter(what, lastSeries, lastTime, source.partsMax());
             runs =
                     source.rows(
-                            Lists.transform(
-                                    parts, part -> part.withCheckpoint(() -> checkpoint.run())),
-                            what.filter().isPresent() && what.filteredRanking().isPresent());
-            view = from;
+                            parts, what.filter().isPresent() && what.filteredRanking().isPresent());
         } catch (RuntimeException e) {
-            from.close();
+            closeView();
             throw e;
         }
     }
@@ -119,8 +113,11 @@ final class RenewableScan implements ColumnStream {
             closeView();
         }
         if (view == null) {
+            view = source.view();
             // Without its progress: by that, series which were read ahead are answered already.
-            read(source.view(), scan.between(scan.minTime(), scan.maxTime()));
+            read(scan.between(scan.minTime(), scan.maxTime()));
+        } else if (runs == null) {
+            read(scan);
         }
         if (!runs.hasNext()) {
             close();
@@ -172,7 +169,9 @@ final class RenewableScan implements ColumnStream {
         ShardView current = view;
         if (current != null) {
             view = null;
-            runs.close();
+            if (runs != null) {
+                runs.close();
+            }
             runs = null;
             current.close();
         }

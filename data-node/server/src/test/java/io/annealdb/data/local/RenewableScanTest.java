@@ -19,6 +19,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.regex.TextPattern;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.plan.CallSpec;
@@ -210,6 +211,39 @@ class RenewableScanTest {
             assertThatThrownBy(rows::hasNext).isInstanceOf(CancellationException.class);
         }
         assertThat(atOnce(nothing)).isEmpty();
+        assertThat(shard.rest()).as("no view is left open").isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSearchAmongNamesCanBeEnded(boolean flushed) throws IOException {
+        write("many", 1_000, 1);
+        if (flushed) {
+            shard.flush();
+        }
+        SeriesPredicate search =
+                new SeriesPredicate.TagMatches("host", TextPattern.compile("nowhere"));
+        Runnable killed =
+                () -> {
+                    throw new CancellationException();
+                };
+        try (ColumnStream rows =
+                reads.scan(
+                        SHARD,
+                        new ShardContent.Scan(search, List.of("v"), 0, 1_000, true),
+                        false)) {
+            rows.setCheckpoint(killed);
+            assertThatThrownBy(rows::hasNext).isInstanceOf(CancellationException.class);
+        }
+        assertThatThrownBy(
+                        () ->
+                                reads.ask(
+                                        SHARD,
+                                        new Question.Measurements(search),
+                                        false,
+                                        bytes -> killed.run()))
+                .isInstanceOf(CancellationException.class);
+        shard.flush();
         assertThat(shard.rest()).as("no view is left open").isTrue();
     }
 

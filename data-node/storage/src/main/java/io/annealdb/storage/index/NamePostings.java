@@ -2,6 +2,7 @@ package io.annealdb.storage.index;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.ByteHash;
+import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
@@ -159,8 +160,9 @@ final class NamePostings implements Names {
         return slots[slot(bytes, 0, bytes.length)] - 1;
     }
 
-    private String name(int at) {
-        return new String(text, start(at), end[at] - start(at), StandardCharsets.UTF_8);
+    private static String name(byte[] texts, int[] ends, int at) {
+        int start = at == 0 ? 0 : ends[at - 1];
+        return new String(texts, start, ends[at] - start, StandardCharsets.UTF_8);
     }
 
     @Override
@@ -198,13 +200,34 @@ final class NamePostings implements Names {
     }
 
     @Override
-    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among) {
+    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among, Runnable step) {
+        return seriesOf(search(pattern, step).toArray(), among);
+    }
+
+    /**
+     * The numbers of the names that match. They are tried as the stream is read, which may be while
+     * others are added.
+     */
+    IntStream search(TextPattern pattern, Runnable step) {
         IntStream candidates =
                 triedBy(pattern) < count
-                        ? pattern.prefixes().stream().mapToInt(prefix -> find(prefix.text()))
+                        ? IntStream.of(
+                                Each.toInts(pattern.prefixes(), prefix -> find(prefix.text())))
                         : IntStream.range(0, count);
+        byte[] texts = text;
+        int[] ends = end;
+        return candidates.filter(
+                at -> {
+                    step.run();
+                    return at >= 0 && pattern.find(name(texts, ends, at));
+                });
+    }
+
+    RoaringBitmap seriesOf(int[] names, RoaringBitmap among) {
         RoaringBitmap found = new RoaringBitmap();
-        candidates.filter(at -> at >= 0 && pattern.find(name(at))).forEach(at -> addTo(found, at));
+        for (int at : names) {
+            addTo(found, at);
+        }
         found.and(among);
         return found;
     }
@@ -229,7 +252,7 @@ final class NamePostings implements Names {
                             ? some.contains(series[at])
                             : RoaringBitmap.intersects(shared[~series[at]], some);
             if (meets) {
-                visitor.name(name(at));
+                visitor.name(name(text, end, at));
             }
         }
     }

@@ -3,7 +3,6 @@ package io.annealdb.storage.index;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.keyed.AppendOnlyTable;
-import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesFileWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,11 +152,11 @@ final class Postings {
         return all.get();
     }
 
-    Names measurements() {
+    NamePostings measurements() {
         return measurements;
     }
 
-    Names values(String tag) {
+    NamePostings values(String tag) {
         return tags.getOrDefault(tag, NONE);
     }
 

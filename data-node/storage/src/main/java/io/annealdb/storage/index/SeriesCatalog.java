@@ -23,7 +23,8 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Answers questions about all series of a database: those about the newest under the index's lock,
- * those about files, which may take long, under none.
+ * those about files, which may take long, under none. Nor is the lock held while a regular
+ * expression is tried.
  */
 final class SeriesCatalog {
     private final Object lock;
@@ -37,18 +38,31 @@ final class SeriesCatalog {
         this.gone = gone;
     }
 
+    private void forEachSet(SeriesPredicate predicate, Consumer<SeriesSet> question) {
+        if (Selection.searches(predicate)) {
+            List<SeriesSet> heads = new ArrayList<>();
+            forEachSet(head -> heads.add(new HeadView(head, lock)), question);
+            heads.forEach(question);
+        } else {
+            forEachSet(question);
+        }
+    }
+
     private void forEachSet(Consumer<SeriesSet> question) {
+        forEachSet(question::accept, question);
+    }
+
+    private void forEachSet(Consumer<SeriesHead> underLock, Consumer<SeriesSet> ofFile) {
         List<SeriesFile> files = List.of();
         try {
             synchronized (lock) {
                 files = pinned();
-                for (SeriesSet set : numbers.sets()) {
-                    if (!(set instanceof SeriesFile)) {
-                        question.accept(set);
-                    }
+                underLock.accept(numbers.newest());
+                if (numbers.leaving() != null) {
+                    underLock.accept(numbers.leaving());
                 }
             }
-            files.forEach(question);
+            files.forEach(ofFile);
         } finally {
             files.forEach(SeriesFile::unpin);
         }
@@ -95,22 +109,28 @@ final class SeriesCatalog {
     /** Numbers of the series that match; a bitmap of the caller's own. */
     RoaringBitmap select(SeriesPredicate predicate) {
         RoaringBitmap found = new RoaringBitmap();
-        forEachSet(set -> found.or(new Selection(set, matches).of(predicate, set.numbers())));
+        forEachSet(
+                predicate,
+                set ->
+                        found.or(
+                                new Selection(set, matches, () -> {})
+                                        .of(predicate, set.numbers())));
         return withoutGone(found);
     }
 
     /** The same of some series alone. */
-    RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
-        return withoutGone(selectHeld(predicate, among));
+    RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
+        return withoutGone(selectHeld(predicate, among, checkpoint));
     }
 
     /** The same with those that are gone. */
-    RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
+    RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
+                predicate,
                 set -> {
                     if (RoaringBitmap.intersects(among, set.numbers())) {
-                        found.or(new Selection(set, matches).of(predicate, among));
+                        found.or(new Selection(set, matches, checkpoint).of(predicate, among));
                     }
                 });
         return found;

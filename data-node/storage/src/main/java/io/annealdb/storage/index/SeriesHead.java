@@ -2,7 +2,6 @@ package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.series.KeyVisitor;
-import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesFileWriter;
 import io.annealdb.storage.series.SeriesSet;
 import java.io.IOException;
@@ -91,12 +90,12 @@ final class SeriesHead implements SeriesSet {
     }
 
     @Override
-    public Names measurements() {
+    public NamePostings measurements() {
         return postings.measurements();
     }
 
     @Override
-    public Names values(String tag) {
+    public NamePostings values(String tag) {
         return postings.values(tag);
     }
 

@@ -452,12 +452,21 @@ public final class SeriesIndex implements Closeable {
 
     /** The same of some series alone, as those of a shard: the cost goes with these. */
     public RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
-        return catalog.select(predicate, among);
+        return select(predicate, among, () -> {});
+    }
+
+    /**
+     * @param checkpoint run every few names that a regular expression is tried on; ends it by
+     *     throwing
+     */
+    public RoaringBitmap select(
+            SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
+        return catalog.select(predicate, among, checkpoint);
     }
 
     /** The same with those that are gone: deletes apply to them in files that are still read. */
     public RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
-        return catalog.selectHeld(predicate, among);
+        return catalog.selectHeld(predicate, among, () -> {});
     }
 
     /** Whether some series have left the memory. */

@@ -110,7 +110,7 @@ final class FileNames implements Names {
     }
 
     @Override
-    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among) {
+    public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among, Runnable step) {
         Map<byte[], Boolean> wholeByTerm = new TreeMap<>(Arrays::compareUnsigned);
         for (Prefix prefix : pattern.prefixes()) {
             wholeByTerm.merge(
@@ -125,6 +125,7 @@ final class FileNames implements Names {
                                     && startsWith(cursor, term)
                                     && (!whole || cursor.length() == term.length);
                             more = !whole && cursor.next()) {
+                        step.run();
                         if (isName(cursor) && pattern.find(name(cursor))) {
                             Numbers.addTo(
                                     found,

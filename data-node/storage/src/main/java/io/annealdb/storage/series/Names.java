@@ -25,8 +25,12 @@ public interface Names {
         return found;
     }
 
-    /** Those of some series whose name matches; a bitmap of the caller's own. */
-    RoaringBitmap matching(TextPattern pattern, RoaringBitmap among);
+    /**
+     * Those of some series whose name matches; a bitmap of the caller's own.
+     *
+     * @param step run before each name is tried
+     */
+    RoaringBitmap matching(TextPattern pattern, RoaringBitmap among, Runnable step);
 
     /** How many names {@link #matching} tries, about. */
     int triedBy(TextPattern pattern);

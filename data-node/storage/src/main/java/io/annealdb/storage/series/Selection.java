@@ -25,15 +25,27 @@ public final class Selection {
     /** Fewer names are looked up again each time. */
     private static final int LISTED_MIN = 32;
 
+    private static final int NAMES_PER_CHECKPOINT = 256;
+
     private final SeriesSet series;
     private final PatternMatches matches;
+    private final Runnable checkpoint;
+    private int steps;
 
     /**
      * @param matches of the set's database
+     * @param checkpoint run every few names or keys that are tried; ends the work by throwing
      */
-    public Selection(SeriesSet series, PatternMatches matches) {
+    public Selection(SeriesSet series, PatternMatches matches, Runnable checkpoint) {
         this.series = series;
         this.matches = matches;
+        this.checkpoint = checkpoint;
+    }
+
+    private void step() {
+        if (++steps % NAMES_PER_CHECKPOINT == 0) {
+            checkpoint.run();
+        }
     }
 
     /** Whether a predicate has a regular expression that is more than a list of names. */
@@ -208,6 +220,7 @@ public final class Selection {
                 some,
                 null,
                 (key, number) -> {
+                    step();
                     if (predicate.matches(key)) {
                         found.add(number);
                     }
@@ -218,7 +231,7 @@ public final class Selection {
 
     /** A missing tag counts as the empty text. */
     private RoaringBitmap byNames(Names names, TextPattern pattern, RoaringBitmap among) {
-        RoaringBitmap found = names.matching(pattern, among);
+        RoaringBitmap found = names.matching(pattern, among, this::step);
         if (pattern.find("")) {
             found.or(without(names, among));
         }

@@ -28,7 +28,8 @@ public final class MergedNames extends IndexedNames {
 
     /**
      * @param shards at least one
-     * @param progress called before each shard; ends the work by throwing
+     * @param progress called before each shard, and as {@link LocalView#setCheckpoint}; ends the
+     *     work by throwing
      * @throws IOException if they are not of one database
      */
     public static MergedNames of(List<HeldShard> shards, Runnable progress) throws IOException {
@@ -56,12 +57,13 @@ public final class MergedNames extends IndexedNames {
             visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
         }
         // Selected last: opening a shard may add series to the index.
-        return index.select(predicate, visible);
+        return index.select(predicate, visible, progress);
     }
 
     /** All visible series that match, and perhaps others. */
-    private static RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
+    private RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
         try (LocalView view = shard.viewOfSeries()) {
+            view.setCheckpoint(progress);
             return view.hasDeletes() ? view.visible(predicate) : view.held();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
@@ -79,6 +81,7 @@ public final class MergedNames extends IndexedNames {
         for (HeldShard shard : shards) {
             progress.run();
             try (LocalView view = view(shard)) {
+                view.setCheckpoint(progress);
                 if (byName && !view.hasDeletes()) {
                     names.forEach(name -> add.accept(name, view.fields(name)));
                 } else {

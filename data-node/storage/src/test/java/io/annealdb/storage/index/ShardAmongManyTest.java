@@ -1,6 +1,7 @@
 package io.annealdb.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.points.SeriesKey;
@@ -19,9 +20,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
 /** The index has the pods of many weeks; what a shard asks costs by the pods of its own. */
@@ -100,6 +107,41 @@ class ShardAmongManyTest {
             case 5 -> new SeriesPredicate.Any(List.of(predicate(depth - 1), predicate(depth - 1)));
             default -> new SeriesPredicate.All(List.of(predicate(depth - 1), predicate(depth - 1)));
         };
+    }
+
+    /** By names in a file and in memory, and by the keys of few series. */
+    @ParameterizedTest
+    @CsvSource({"0, 30", "0, 1", "38, 40"})
+    void aSearchCanBeEndedAndLeavesNothingHalfKnown(int fromWeek, int toWeek) {
+        RoaringBitmap among = RoaringBitmap.bitmapOfRange(fromWeek * PODS, toWeek * PODS);
+        SeriesPredicate search = pod("7-");
+        assertThatThrownBy(
+                        () ->
+                                index.select(
+                                        search,
+                                        among,
+                                        () -> {
+                                            throw new CancellationException();
+                                        }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(index.select(search, among)).isEqualTo(matching(search, among));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7-", "^$|f$"})
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void seriesAreAddedAndPackedDuringASearchInMemory(String pattern) {
+        RoaringBitmap newest = RoaringBitmap.or(week(WEEKS - 2), week(WEEKS - 1));
+        SeriesPredicate search = pod(pattern);
+        Runnable write =
+                () -> {
+                    addPods(2 * PODS);
+                    assertThatCode(index::pack).doesNotThrowAnyException();
+                };
+        assertThat(index.select(search, newest, () -> CompletableFuture.runAsync(write).join()))
+                .isEqualTo(matching(search, newest));
+        assertThat(keys).hasSizeGreaterThan(WEEKS * PODS);
+        assertThat(index.select(search, week(WEEKS))).isEqualTo(matching(search, week(WEEKS)));
     }
 
     private long readsOf(Runnable work) {

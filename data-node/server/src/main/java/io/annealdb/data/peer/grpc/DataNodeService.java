@@ -215,14 +215,17 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     @Override
     public void plannedTotals(PlannedRequest request, StreamObserver<PlannedReply> out) {
+        answer(out, () -> answers.planned(request, untilCancelled()));
+    }
+
+    /** The checkpoint of the current unary call. */
+    private static Runnable untilCancelled() {
         Context call = Context.current();
-        Runnable goesOn =
-                () -> {
-                    if (call.isCancelled()) {
-                        throw nobodyWaits();
-                    }
-                };
-        answer(out, () -> answers.planned(request, goesOn));
+        return () -> {
+            if (call.isCancelled()) {
+                throw nobodyWaits();
+            }
+        };
     }
 
     private static CancellationException nobodyWaits() {
@@ -252,7 +255,9 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
 
     @Override
     public void names(NamesRequest request, StreamObserver<NamesReply> out) {
-        answer(out, () -> answers.names(QuestionMessages.decode(request), request));
+        answer(
+                out,
+                () -> answers.names(QuestionMessages.decode(request), request, untilCancelled()));
     }
 
     @Override
@@ -263,7 +268,9 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
                         EncodedRuns.of(
                                 NameParts.of(
                                                 answers.names(
-                                                        QuestionMessages.decode(request), request),
+                                                        QuestionMessages.decode(request),
+                                                        request,
+                                                        checkpoint),
                                                 ScanAnswer.CHUNK_BYTES)
                                         .stream()
                                         .map(NamesReply::toByteArray)));
@@ -315,7 +322,7 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
         stream(
                 out,
                 checkpoint -> {
-                    LineRuns lines = new LineRuns(node, request);
+                    LineRuns lines = new LineRuns(node, request, checkpoint);
                     return EncodedRuns.of(lines, lines::close);
                 });
     }

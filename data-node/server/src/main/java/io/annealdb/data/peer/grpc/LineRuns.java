@@ -21,6 +21,7 @@ import java.util.SortedMap;
 /** A shard as line protocol, measurement by measurement, each by series and time. */
 final class LineRuns implements Iterator<byte[]>, AutoCloseable {
     private final NodeCalls node;
+    private final Runnable checkpoint;
     private final ShardId shard;
     private final long minTime;
     private final long maxTime;
@@ -29,7 +30,11 @@ final class LineRuns implements Iterator<byte[]>, AutoCloseable {
     private ColumnLines fields = new ColumnLines(List.of());
     private ColumnStream rows;
 
-    LineRuns(NodeCalls node, ExportLinesRequest request) {
+    /**
+     * @param checkpoint as {@link ColumnStream#setCheckpoint}
+     */
+    LineRuns(NodeCalls node, ExportLinesRequest request, Runnable checkpoint) {
+        this.checkpoint = checkpoint;
         this.node = node;
         this.shard = new ShardId(request.getShardId());
         this.minTime = request.getMinTime();
@@ -73,6 +78,7 @@ final class LineRuns implements Iterator<byte[]>, AutoCloseable {
                                 maxTime,
                                 true),
                         false);
+        rows.setCheckpoint(checkpoint);
     }
 
     @Override

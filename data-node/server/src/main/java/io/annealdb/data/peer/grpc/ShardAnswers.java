@@ -75,7 +75,7 @@ public final class ShardAnswers {
         ShortAnswer.Builder out = ShortAnswer.newBuilder();
         switch (question.getQuestionCase()) {
             case PLANNED -> out.setPlanned(planned(question.getPlanned(), goesOn));
-            case SCAN -> scan(question.getScan(), out);
+            case SCAN -> scan(question.getScan(), goesOn, out);
             case NAMES -> names(question.getNames(), goesOn).forEach(out::addNames);
             case WRITE -> write(question.getWrite(), out);
             case WRITES -> write(question.getWrites().getWritesList(), out);
@@ -172,7 +172,9 @@ public final class ShardAnswers {
         goesOn.run();
         ShardNames.Builder out = ShardNames.newBuilder().setShardId(shard.value());
         try {
-            A answer = columns.leaveOut(question, node.ask(shard, question, false), out);
+            A answer =
+                    columns.leaveOut(
+                            question, node.ask(shard, question, false, bytes -> goesOn.run()), out);
             A unknown = sent.leaveOutKnown(request, question, answer, out);
             out.setNames(QuestionMessages.encodeAnswer(question, unknown));
         } catch (RuntimeException e) {
@@ -183,10 +185,10 @@ public final class ShardAnswers {
         return out.build();
     }
 
-    <A> NamesReply names(Question<A> question, NamesRequest request) {
+    <A> NamesReply names(Question<A> question, NamesRequest request, Runnable goesOn) {
         ShardId shard = new ShardId(request.getShardId());
         return QuestionMessages.encodeAnswer(
-                question, node.ask(shard, question, request.getAsItIs()));
+                question, node.ask(shard, question, request.getAsItIs(), bytes -> goesOn.run()));
     }
 
     private void write(WriteRequest request, ShortAnswer.Builder out) {
@@ -208,11 +210,15 @@ public final class ShardAnswers {
         out.setFailure(why.getCode().value()).setWhy(String.valueOf(why.getDescription()));
     }
 
-    private void scan(ScanRequest request, ShortAnswer.Builder out) {
+    private void scan(ScanRequest request, Runnable goesOn, ShortAnswer.Builder out) {
         ShardContent.Scan scan = ReadMessages.decode(request);
         try {
             Optional<List<SeriesColumns>> rows =
-                    node.ask(new ShardId(request.getShardId()), new Question.FewRows(scan), false);
+                    node.ask(
+                            new ShardId(request.getShardId()),
+                            new Question.FewRows(scan),
+                            false,
+                            bytes -> goesOn.run());
             out.setMore(rows.isEmpty());
             for (SeriesColumns run : rows.orElse(List.of())) {
                 out.addRows(UnsafeByteOperations.unsafeWrap(ColumnsCodec.encode(run)));

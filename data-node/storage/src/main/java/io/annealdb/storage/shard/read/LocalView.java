@@ -57,6 +57,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     private ComparedCells cells; // null until asked for
 
+    private volatile Runnable checkpoint = () -> {};
     private boolean closed;
 
     public LocalView(
@@ -66,13 +67,18 @@ public final class LocalView extends IndexedNames implements ShardView {
             SubcellReader subcellReader,
             Function<String, Map<String, Set<FieldType>>> types) {
         super(index);
-        this.snapshot = snapshot;
+        this.snapshot = snapshot.withCheckpoint(() -> checkpoint.run());
         this.geometry = geometry;
         this.index = index;
         this.subcellReader = subcellReader;
         this.types = types;
-        this.all = new SnapshotSeries(snapshot, index);
+        this.all = new SnapshotSeries(this.snapshot, index);
         byTime.add(all);
+    }
+
+    @Override
+    public void setCheckpoint(Runnable checkpoint) {
+        this.checkpoint = checkpoint;
     }
 
     private SeriesReader probe() {

@@ -25,6 +25,8 @@ import org.roaringbitmap.RoaringBitmap;
  * @param maxTime ns, included
  */
 record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long maxTime) {
+    private static final int SERIES_PER_CHECKPOINT = 256;
+
     /**
      * @param series their numbers; used up
      */
@@ -72,7 +74,11 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         BitSet places = file.places(series);
         RoaringBitmap found = new RoaringBitmap();
         BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
+        int visited = 0;
         for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
+            if (++visited % SERIES_PER_CHECKPOINT == 0) {
+                snapshot.checkpoint().run();
+            }
             BlockCursor blocks = reader.index().select(place, minTime, maxTime);
             for (int block = blocks.first(); block < blocks.end(); block++) {
                 if (reader.hasRowBetween(block, minTime, maxTime)) {

@@ -33,12 +33,6 @@ final class SnapshotPart implements ShardView.Part {
     }
 
     @Override
-    public ShardView.Part withCheckpoint(Runnable checkpoint) {
-        return new SnapshotPart(
-                snapshot.withCheckpoint(checkpoint), series, lanesOf, scan, progress);
-    }
-
-    @Override
     public Iterator<SeriesColumns> rows() {
         if (RankedScan.isWorthIt(scan, series)) {
             return RankedScan.rows(snapshot, series, lanesOf, scan);

@@ -52,7 +52,9 @@ final class SnapshotSeries {
         snapshot.loadIds();
         boolean narrow =
                 Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
-        return narrow ? index.select(predicate, held()) : index.select(predicate);
+        return narrow
+                ? index.select(predicate, held(), snapshot.checkpoint())
+                : index.select(predicate);
     }
 
     /** Of many series, those that may have a visible row in a range of time, both ends included. */

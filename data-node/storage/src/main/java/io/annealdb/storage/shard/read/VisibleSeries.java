@@ -66,7 +66,8 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         }
         RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
         shown.andNot(doubtful);
-        shown.or(read(Snapshot.ofFiles(List.of(file), snapshot.kept()), doubtful));
+        Snapshot ofFile = Snapshot.ofFiles(List.of(file), snapshot.kept());
+        shown.or(read(ofFile.withCheckpoint(snapshot.checkpoint()), doubtful));
         return shown;
     }
 

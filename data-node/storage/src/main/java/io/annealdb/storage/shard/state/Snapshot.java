@@ -18,7 +18,7 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param flushing the cache that is on its way into a file; null if there is none
  * @param undeleted by series number; true only if no delete hides any of its rows
- * @param checkpoint run by its readers every few series and blocks; ends them by throwing
+ * @param checkpoint run by its readers every few names, series and blocks; ends them by throwing
  */
 public record Snapshot(
         List<ShardFile> files,
@@ -70,7 +70,7 @@ public record Snapshot(
                 files, active, activeMark, flushing, flushingMark, kept, series, checkpoint);
     }
 
-    /** The same for one scan; not to be closed. */
+    /** The same for one view, to be closed in its place. */
     public Snapshot withCheckpoint(Runnable check) {
         return new Snapshot(
                 files, active, activeMark, flushing, flushingMark, kept, undeleted, check);
@@ -107,7 +107,7 @@ public record Snapshot(
                                         each.file().summary().minTime(),
                                         each.file().summary().maxTime()));
         if (hasCachedRows() && !overlaps(active, times) && !overlaps(flushing, times)) {
-            return ofFiles(within, kept);
+            return ofFiles(within, kept).withCheckpoint(checkpoint);
         }
         return within.size() == files.size()
                 ? this

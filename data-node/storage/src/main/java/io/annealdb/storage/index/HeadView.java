@@ -1,0 +1,128 @@
+package io.annealdb.storage.index;
+
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.regex.TextPattern;
+import io.annealdb.storage.series.KeyVisitor;
+import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.SeriesSet;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * The series that a {@link SeriesHead} had at one moment, for a search by regular expression. It
+ * takes the index's lock for each lookup, but tries names and keys without it: writers and all
+ * other queries of the database need that lock. A head only grows, so what it has said stays true.
+ */
+final class HeadView implements SeriesSet {
+    private final SeriesHead head;
+    private final Object lock;
+    private final RoaringBitmap numbers;
+    private final KeysInMemory keys;
+
+    /** Under the lock. */
+    HeadView(SeriesHead head, Object lock) {
+        this.head = head;
+        this.lock = lock;
+        this.numbers = head.numbers().clone();
+        this.keys = head.keys();
+    }
+
+    private <T> T locked(Supplier<T> lookup) {
+        synchronized (lock) {
+            return lookup.get();
+        }
+    }
+
+    /** Without those that have come since. */
+    private RoaringBitmap series(Supplier<RoaringBitmap> lookup) {
+        return locked(() -> RoaringBitmap.and(lookup.get(), numbers));
+    }
+
+    @Override
+    public RoaringBitmap numbers() {
+        return numbers;
+    }
+
+    @Override
+    public int find(SeriesKey key) {
+        int number = locked(() -> head.find(key));
+        return keys.has(number) ? number : -1;
+    }
+
+    @Override
+    public SeriesKey key(int number) {
+        return keys.key(number);
+    }
+
+    @Override
+    public void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
+        keys.forEach(some, visitor);
+    }
+
+    @Override
+    public Names measurements() {
+        return new NamesView(head.measurements());
+    }
+
+    @Override
+    public Names values(String tag) {
+        return new NamesView(locked(() -> head.values(tag)));
+    }
+
+    @Override
+    public Set<String> tags() {
+        return locked(() -> Set.copyOf(head.tags()));
+    }
+
+    private final class NamesView implements Names {
+        private final NamePostings names;
+
+        NamesView(NamePostings names) {
+            this.names = names;
+        }
+
+        @Override
+        public int size() {
+            return locked(names::size);
+        }
+
+        @Override
+        public RoaringBitmap of(String name) {
+            return of(name, numbers);
+        }
+
+        @Override
+        public RoaringBitmap of(String name, RoaringBitmap among) {
+            return series(() -> names.of(name, among));
+        }
+
+        @Override
+        public long postingsBytes(String name) {
+            return locked(() -> names.postingsBytes(name));
+        }
+
+        @Override
+        public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among, Runnable step) {
+            int[] found = locked(() -> names.search(pattern, step)).toArray();
+            return series(() -> names.seriesOf(found, among));
+        }
+
+        @Override
+        public int triedBy(TextPattern pattern) {
+            return locked(() -> names.triedBy(pattern));
+        }
+
+        @Override
+        public RoaringBitmap ofAll() {
+            return series(names::ofAll);
+        }
+
+        @Override
+        public void forEach(RoaringBitmap some, String after, Visitor visitor) {
+            synchronized (lock) {
+                names.forEach(RoaringBitmap.and(some, numbers), after, visitor);
+            }
+        }
+    }
+}

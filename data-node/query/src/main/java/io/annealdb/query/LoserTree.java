@@ -43,6 +43,15 @@ public class LoserTree {
         return winner < 0 || keys[winner] == END ? -1 : winner;
     }
 
+    /** The least key of the streams but the winner: it has lost against that one. */
+    public long secondKey() {
+        long least = END;
+        for (int node = (losers[0] + keys.length) >> 1; node > 0; node >>= 1) {
+            least = Math.min(least, keys[losers[node]]);
+        }
+        return least;
+    }
+
     /** The winner goes on to its next key. */
     public void advance(long key) {
         keys[losers[0]] = key;

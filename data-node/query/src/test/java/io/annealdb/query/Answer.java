@@ -56,6 +56,10 @@ final class Answer {
         }
     }
 
+    static void read(FakeCluster cluster, String statement) {
+        read(cluster, statement, Contexts.alone("db", null, NOW, QueryLimits.NONE, () -> false));
+    }
+
     /** Series that can be had in blocks are the same there. */
     private static void assertBlocksAgree(
             FakeCluster cluster, String statement, QueryContext context, String oneByOne) {
@@ -83,7 +87,7 @@ final class Answer {
         }
     }
 
-    private static QueryResult begin(FakeCluster cluster, String text, QueryContext context) {
+    static QueryResult begin(FakeCluster cluster, String text, QueryContext context) {
         Statement statement = InfluxQl.parse(text, Map.of()).get(0);
         if (statement instanceof ExplainStatement explain) {
             return new SelectExecutor(cluster).explain(explain.select(), context);

@@ -197,10 +197,11 @@ class ManyShardGroupsTest {
             String host = row % 10 == 0 ? "" : ",h=h" + row % 10;
             cluster.write("db", "m,d=d" + row / 10 % 20 + host + " f=1,g=2 " + row);
         }
-        assertThat(Answer.of(cluster, ONE_BY_ONE).lines()).hasSizeGreaterThanOrEqualTo(10);
+        Answer.read(cluster, ONE_BY_ONE);
         assertThat(cluster.rowsScanned())
                 .as("nine groups their own rows, the one without the tag all")
                 .isEqualTo(9 * 40 + 400);
+        assertThat(Answer.of(cluster, ONE_BY_ONE).lines()).hasSizeGreaterThanOrEqualTo(10);
     }
 
     @Test

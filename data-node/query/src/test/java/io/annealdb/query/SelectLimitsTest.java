@@ -137,7 +137,7 @@ class SelectLimitsTest {
     @Test
     void anAggregateScansEachShardOnce() {
         cluster.write("db", "m,h=h0 f=1 5000");
-        Answer.of(
+        Answer.read(
                 cluster,
                 "SELECT mean(f), max(f) FROM m GROUP BY h, time(100ns) fill(none) LIMIT 9");
         assertThat(cluster.scans()).isEqualTo(2);

@@ -52,6 +52,23 @@ class SeveralTransformationsTest {
     }
 
     @Test
+    void aLimitEndsTheSearchForRows() {
+        for (int time = 0; time < 1_000; time++) {
+            cluster.write("db", "m a=" + (time % 400 < 3 ? 1 : 0) + " " + time);
+        }
+        // The budget counts the rows that are looked at.
+        QueryLimits limits = new QueryLimits(200, 0, 0);
+        assertThat(
+                        Answer.of(
+                                cluster,
+                                "SELECT elapsed(a) FROM m WHERE a > 0 LIMIT 1 OFFSET 1",
+                                limits))
+                .isEqualTo("m | time elapsed | 2 1");
+        assertThat(Answer.of(cluster, "SELECT elapsed(a) FROM m WHERE a > 0 LIMIT 3", limits))
+                .startsWith("! max-select-point");
+    }
+
+    @Test
     void aRareFieldDoesNotMakeTheOthersWaitInMemory() {
         for (int time = 1; time <= 20_000; time++) {
             cluster.write("db", "m a=1i" + (time == 20_000 ? ",b=2i " : " ") + time);

@@ -185,7 +185,7 @@ public final class GroupKey implements Comparable<GroupKey> {
     }
 
     /** A series of the group, with no other tags. */
-    SeriesKey series() {
+    public SeriesKey series() {
         int length = bytes.length;
         for (String tag : tags) {
             length += tag.length() + 2;

@@ -1,6 +1,8 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterators;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
@@ -13,6 +15,7 @@ import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
 import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.partial.ValueRank;
+import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BucketFinder;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
@@ -40,7 +43,11 @@ final class GroupStates {
     /** What a state that keeps values or points takes for a bucket, beside these. */
     private static final int KEEPER_BYTES = 250;
 
+    /** Of the results of one bucket that are made at once. */
+    private static final int RUN_BYTES = 2 << 10;
+
     private final Aggregation what;
+    private final boolean hasColumnsBeside;
     private final Buckets buckets;
     private final BucketFinder finder;
     private final List<PartialAggregate> states = new ArrayList<>();
@@ -51,6 +58,7 @@ final class GroupStates {
      */
     GroupStates(Aggregation what, PickedRow beside) {
         this.what = what;
+        this.hasColumnsBeside = !beside.columns().isEmpty();
         this.buckets = new Buckets(what.times().ascending());
         this.finder = new BucketFinder(what.times().buckets());
         for (Aggregate call : what.calls()) {
@@ -294,25 +302,40 @@ final class GroupStates {
      *
      * @param alone whether the statement has no other call
      */
-    List<CallPoint> points(int group, Aggregate spec, boolean alone) {
-        ReadTimes times = what.times();
-        int call = indexOf(spec);
-        if (states.get(call) == null) {
-            return List.of();
+    CallRun points(int group, Aggregate spec, boolean alone) {
+        PartialAggregate state = states.get(indexOf(spec));
+        FieldType type = spec.resultType();
+        if (state == null) {
+            return new CallRun(type, 0);
         }
-        boolean ownTime = alone && times.interval() == 0 && spec.selects();
-        List<CallPoint> out = new ArrayList<>();
-        for (int slot : buckets.inOrder(group)) {
-            for (PartialAggregate.Result result : states.get(call).results(slot)) {
+        boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
+        int[] slots = buckets.inOrder(group);
+        CallRun out = new CallRun(type, slots.length);
+        if (state instanceof PortablePartial numbers
+                && type != FieldType.STRING
+                && !hasColumnsBeside) {
+            for (int slot : slots) {
+                if (numbers.any(slot)) {
+                    out.add(
+                            ownTime ? numbers.time(slot) : shownStart(buckets.start(slot)),
+                            numbers.bits(slot));
+                }
+            }
+            return out;
+        }
+        for (int slot : slots) {
+            for (PartialAggregate.Result result : state.results(slot)) {
                 long time = ownTime ? result.time() : shownStart(buckets.start(slot));
-                out.add(new CallPoint(time, result.value(), result.beside()));
+                out.add(time, result.value(), result.beside());
             }
         }
         return out;
     }
 
-    /** The same of a call with several results a bucket: one by one, as there may be very many. */
-    Iterator<CallPoint> eachPoint(int group, Aggregate spec) {
+    /**
+     * The same of a call with several results a bucket: in short runs, as there may be very many.
+     */
+    Iterator<CallRun> eachPoint(int group, Aggregate spec) {
         PartialAggregate state = states.get(indexOf(spec));
         if (state == null) {
             return Collections.emptyIterator();
@@ -320,16 +343,26 @@ final class GroupStates {
         return Iterators.concat(
                 Iterators.transform(
                         Arrays.stream(buckets.inOrder(group)).iterator(),
-                        slot -> {
-                            long time = shownStart(buckets.start(slot));
-                            return Iterators.transform(
-                                    state.each(slot),
-                                    result ->
-                                            new CallPoint(
-                                                    spec.keepsTimes() ? result.time() : time,
-                                                    result.value(),
-                                                    result.beside()));
-                        }));
+                        slot -> inRuns(state.each(slot), spec, shownStart(buckets.start(slot)))));
+    }
+
+    private static Iterator<CallRun> inRuns(
+            Iterator<PartialAggregate.Result> results, Aggregate spec, long bucket) {
+        return new AbstractIterator<>() {
+            @Override
+            protected CallRun computeNext() {
+                if (!results.hasNext()) {
+                    return endOfData();
+                }
+                CallRun run = new CallRun(spec.resultType(), 1);
+                for (long bytes = 0; bytes < RUN_BYTES && results.hasNext(); ) {
+                    PartialAggregate.Result next = results.next();
+                    run.add(spec.keepsTimes() ? next.time() : bucket, next.value(), next.beside());
+                    bytes += Values.heapBytes(next.value()) + Values.heapBytes(next.beside());
+                }
+                return run;
+            }
+        };
     }
 
     /**

@@ -285,7 +285,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * The results of an aggregate in a group, in the order of the answer, before filling: in parts,
      * each computed when it is asked for.
      */
-    public List<List<CallPoint>> points(GroupKey group, Aggregate call, boolean alone) {
+    public List<CallRun> points(GroupKey group, Aggregate call, boolean alone) {
         return Lists.transform(
                 stretches(group), stretch -> stretch.states().points(stretch.group(), call, alone));
     }
@@ -297,7 +297,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     /** As {@link GroupStates#eachPoint}. */
-    public Iterator<CallPoint> eachPoint(GroupKey group, Aggregate call) {
+    public Iterator<CallRun> eachPoint(GroupKey group, Aggregate call) {
         return Iterators.concat(
                 Iterators.transform(
                         stretches(group).iterator(),

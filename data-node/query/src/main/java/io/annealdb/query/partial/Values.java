@@ -27,6 +27,17 @@ public final class Values {
         };
     }
 
+    /** Of a number or a boolean, in a column of a type. */
+    public static long bits(FieldType type, Object value) {
+        if (value instanceof Boolean truth) {
+            return truth ? 1 : 0;
+        }
+        Number number = (Number) value;
+        return type == FieldType.FLOAT
+                ? Double.doubleToRawLongBits(number.doubleValue())
+                : number.longValue();
+    }
+
     /** A number that sorts as the bits of a value do; given such a number, the bits. */
     static long ordered(boolean floats, long bits) {
         return floats ? bits ^ bits >> 63 & Long.MAX_VALUE : bits;

@@ -21,8 +21,8 @@ public final class Arithmetic {
         if (left instanceof Long a && right instanceof Long b) {
             return ofLongs(operator, a, b, floatDivision);
         }
-        if (left instanceof Number a && right instanceof Number b) {
-            return ofDoubles(operator, a.doubleValue(), b.doubleValue());
+        if (left instanceof Number a && right instanceof Number b && takesFloats(operator)) {
+            return ofFloats(operator, a.doubleValue(), b.doubleValue());
         }
         return null;
     }
@@ -37,34 +37,41 @@ public final class Arithmetic {
     }
 
     private static Object ofLongs(Operator operator, long a, long b, boolean floatDivision) {
+        if (operator == Operator.DIV && floatDivision) {
+            return ofFloats(operator, a, b);
+        }
+        return operator.arithmetic() ? ofIntegers(operator, a, b) : null;
+    }
+
+    static long ofIntegers(Operator operator, long a, long b) {
         return switch (operator) {
             case ADD -> a + b;
             case SUB -> a - b;
             case MUL -> a * b;
-            case DIV -> quotient(a, b, floatDivision);
-            case MOD -> b == 0 ? 0L : a % b;
+            case DIV -> b == 0 ? 0 : a / b;
+            case MOD -> b == 0 ? 0 : a % b;
             case BIT_AND -> a & b;
             case BIT_OR -> a | b;
             case BIT_XOR -> a ^ b;
-            default -> null;
+            default -> throw new IllegalArgumentException(operator + " takes no integers");
         };
     }
 
-    private static Object quotient(long a, long b, boolean floatDivision) {
-        if (floatDivision) {
-            return b == 0 ? (Object) 0.0 : (Object) ((double) a / b);
-        }
-        return b == 0 ? 0L : a / b;
+    static boolean takesFloats(Operator operator) {
+        return switch (operator) {
+            case ADD, SUB, MUL, DIV, MOD -> true;
+            default -> false;
+        };
     }
 
-    private static Object ofDoubles(Operator operator, double a, double b) {
+    static double ofFloats(Operator operator, double a, double b) {
         return switch (operator) {
             case ADD -> a + b;
             case SUB -> a - b;
             case MUL -> a * b;
             case DIV -> b == 0 ? 0.0 : a / b;
             case MOD -> a % b;
-            default -> null;
+            default -> throw new IllegalArgumentException(operator + " takes no floats");
         };
     }
 

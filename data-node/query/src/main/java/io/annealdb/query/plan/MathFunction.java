@@ -60,14 +60,18 @@ public enum MathFunction {
         }
         boolean whole = values.stream().allMatch(value -> value instanceof Long);
         if (whole && keepsIntegers()) {
-            long x = (Long) values.get(0);
-            return this == ABS ? Math.abs(x) : x;
+            return ofInteger((Long) values.get(0));
         }
         double x = ((Number) values.get(0)).doubleValue();
         return arguments == 1 ? of(x) : of(x, ((Number) values.get(1)).doubleValue());
     }
 
-    private double of(double x) {
+    /** Only where it {@link #keepsIntegers}. */
+    long ofInteger(long x) {
+        return this == ABS ? Math.abs(x) : x;
+    }
+
+    double of(double x) {
         return switch (this) {
             case ABS -> Math.abs(x);
             case SIN -> Trigonometry.sin(x);
@@ -136,7 +140,7 @@ public enum MathFunction {
         return y < 0 ? Math.scalb(1 / power, -scale) : Math.scalb(power, scale);
     }
 
-    private double of(double x, double y) {
+    double of(double x, double y) {
         return switch (this) {
             case ATAN2 -> Trigonometry.atan2(x, y);
             case POW -> power(x, y);

@@ -1,7 +1,10 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +13,62 @@ import java.util.Map;
  * A column of the answer, computed from what a row holds: null wherever one part is null, but
  * beside a boolean.
  */
-@FunctionalInterface
-public interface RowExpr {
+public sealed interface RowExpr {
     Object of(Object[] row);
+
+    /** The same of many rows, where all columns and literals are floats or integers. */
+    Column of(Column[] columns, int rows);
 
     /** A field, tag or call as it stands in the row. */
     record Place(int at) implements RowExpr {
         @Override
         public Object of(Object[] row) {
             return row[at];
+        }
+
+        @Override
+        public Column of(Column[] columns, int rows) {
+            return columns[at];
+        }
+    }
+
+    record Binary(Operator operator, RowExpr left, RowExpr right) implements RowExpr {
+        @Override
+        public Object of(Object[] row) {
+            return Arithmetic.of(operator, left.of(row), right.of(row), true);
+        }
+
+        @Override
+        public Column of(Column[] columns, int rows) {
+            return ColumnArithmetic.of(
+                    operator, left.of(columns, rows), right.of(columns, rows), rows);
+        }
+    }
+
+    record Call(MathFunction function, List<RowExpr> arguments) implements RowExpr {
+        @Override
+        public Object of(Object[] row) {
+            List<Object> values = new ArrayList<>(arguments.size());
+            arguments.forEach(each -> values.add(each.of(row)));
+            return function.of(values);
+        }
+
+        @Override
+        public Column of(Column[] columns, int rows) {
+            return ColumnArithmetic.of(
+                    function, Each.map(arguments, each -> each.of(columns, rows)), rows);
+        }
+    }
+
+    record Literal(Object value) implements RowExpr {
+        @Override
+        public Object of(Object[] row) {
+            return value;
+        }
+
+        @Override
+        public Column of(Column[] columns, int rows) {
+            return ColumnArithmetic.repeated((Number) value, rows);
         }
     }
 
@@ -36,20 +86,13 @@ public interface RowExpr {
         if (expr instanceof Expr.Binary binary) {
             RowExpr left = compile(binary.left(), places);
             RowExpr right = compile(binary.right(), places);
-            return row -> Arithmetic.of(binary.operator(), left.of(row), right.of(row), true);
+            return new Binary(binary.operator(), left, right);
         }
         if (expr instanceof Expr.Call call && MathFunction.named(call.name()).isPresent()) {
             MathFunction function = MathFunction.named(call.name()).get();
-            List<RowExpr> arguments =
-                    call.arguments().stream().map(each -> compile(each, places)).toList();
-            return row -> {
-                List<Object> values = new ArrayList<>(arguments.size());
-                arguments.forEach(each -> values.add(each.of(row)));
-                return function.of(values);
-            };
+            return new Call(function, Each.map(call.arguments(), each -> compile(each, places)));
         }
-        Object constant = amongRows(expr);
-        return row -> constant;
+        return new Literal(amongRows(expr));
     }
 
     /** The value of a literal beside those of rows: a duration has none there, as in InfluxDB. */

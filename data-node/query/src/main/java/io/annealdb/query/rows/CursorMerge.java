@@ -13,6 +13,9 @@ final class CursorMerge implements OrderedRows {
     private final LoserTree next;
     private SeriesCursor head;
 
+    /** Whether the row before was of another series. */
+    private boolean takesTurns;
+
     /**
      * @param series each at its first row; the list is sorted and kept
      */
@@ -65,8 +68,25 @@ final class CursorMerge implements OrderedRows {
     }
 
     @Override
+    public int consecutive(int rowsMax) {
+        if (takesTurns) {
+            return 1;
+        }
+        long bound = next.secondKey();
+        long[] times = head.run().times();
+        int end = head.row() + Math.min(rowsMax, times.length - head.row());
+        int row = order.key(times[end - 1]) < bound ? end : head.row() + 1;
+        while (row < end && order.key(times[row]) < bound) {
+            row++;
+        }
+        return row - head.row();
+    }
+
+    @Override
     public void advance() {
+        SeriesCursor before = head;
         next.advance(head.advance() ? order.key(head.time()) : LoserTree.END);
         findHead();
+        takesTurns = head != before;
     }
 }

@@ -69,13 +69,13 @@ final class ExternalSort {
             heads = new SeriesCursor[readers.size()];
             long[] first = new long[heads.length];
             for (int chunk = 0; chunk < heads.length; chunk++) {
-                first[chunk] = advance(chunk);
+                first[chunk] = nextKey(chunk);
             }
             next = LoserTree.of(first, this::isBefore);
         }
 
         /** To the next row of a chunk; returns its key. */
-        private long advance(int chunk) {
+        private long nextKey(int chunk) {
             if (heads[chunk] == null || !heads[chunk].advance()) {
                 SpilledRuns.Reader reader = readers.get(chunk);
                 if (!reader.advance()) {
@@ -91,7 +91,7 @@ final class ExternalSort {
 
         @Override
         public void advance() {
-            next.advance(advance(next.winner()));
+            next.advance(nextKey(next.winner()));
         }
 
         private boolean isBefore(int chunk, int other) {

@@ -285,6 +285,11 @@ public final class MergedSeries implements OrderedRows {
     }
 
     @Override
+    public int consecutive(int rowsMax) {
+        return slice.consecutive(rowsMax);
+    }
+
+    @Override
     public void advance() {
         slice.advance();
         head = slice.head();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Parts of runs, and runs in other forms. */
-final class Runs {
+public final class Runs {
     private Runs() {}
 
     /** The first rows of a run, without the texts of the others. */
@@ -75,7 +75,8 @@ final class Runs {
      * @param number of the series among those merged
      * @param columns what an answer shows of them; null where it computes something
      */
-    static StoredRun rowByRow(int number, SeriesColumns run, int rows, StoredColumns columns) {
+    public static StoredRun rowByRow(
+            int number, SeriesColumns run, int rows, StoredColumns columns) {
         Column[] from = run.columns();
         int width = from.length;
         long[] bits = new long[rows * width];

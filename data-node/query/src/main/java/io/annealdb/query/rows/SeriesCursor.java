@@ -45,6 +45,11 @@ public final class SeriesCursor {
         return true;
     }
 
+    /** Within its run. */
+    void skip(int rows) {
+        row += rows;
+    }
+
     int place() {
         return place;
     }

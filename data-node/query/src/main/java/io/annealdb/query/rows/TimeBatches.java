@@ -183,6 +183,11 @@ public final class TimeBatches implements OrderedRows {
     }
 
     @Override
+    public int consecutive(int rowsMax) {
+        return rows.consecutive(rowsMax);
+    }
+
+    @Override
     public void advance() {
         rows.advance();
     }

@@ -1,58 +1,27 @@
 package io.annealdb.query.select;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.ast.Fill;
-import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NoSuchElementException;
 
-/**
- * The rows of one group of an aggregate: the results of each call, filled and limited by themselves
- * as InfluxDB does, then put side by side where their times agree.
- */
+/** The rows of one group of a statement with calls, whatever the types of their values. */
 final class AggregateRows implements Iterator<Object[]> {
     private final BoundSelect bound;
-    private final List<CallCursor> calls;
-    private final TransformationPass pass;
+    private final CallMerge calls;
     private final Object[] row;
-    private CallPoint first; // of the next row; null until it is found
 
-    AggregateRows(BoundSelect bound, CallResults results) {
+    AggregateRows(BoundSelect bound, CallMerge calls) {
         this.bound = bound;
         this.row = new Object[bound.calls().size() + bound.columns().size()];
-        this.calls = Each.map(bound.calls(), results::cursor);
-        this.pass = results.pass();
+        this.calls = calls;
     }
 
     @Override
     public boolean hasNext() {
-        if (first == null) {
-            first = first();
-        }
-        return first != null;
-    }
-
-    /** The earliest result, once no call that waits for rows can get one up to its time. */
-    private CallPoint first() {
-        while (true) {
-            CallPoint earliest = null;
-            boolean waits = false;
-            for (int call = 0; call < calls.size(); call++) { // no stream: answers have many groups
-                CallPoint head = calls.get(call).head();
-                if (head == null) {
-                    waits |= calls.get(call).waits();
-                } else if (earliest == null || before(head.time(), earliest.time())) {
-                    earliest = head;
-                }
-            }
-            if (!waits || !(earliest == null ? pass.advance() : pass.advanceTo(earliest.time()))) {
-                return earliest;
-            }
-        }
+        return calls.hasNext();
     }
 
     @Override
@@ -60,22 +29,16 @@ final class AggregateRows implements Iterator<Object[]> {
         if (!hasNext()) {
             throw new NoSuchElementException("no more rows");
         }
-        long time = first.time();
-        first = null;
-        for (int call = 0; call < calls.size(); call++) {
-            CallPoint head = calls.get(call).head();
-            boolean here = head != null && head.time() == time;
-            put(call, here ? head.value() : null);
-            if (here) {
-                putBeside(head.beside());
-                calls.get(call).advance();
+        long time = calls.time();
+        for (int call = 0; call < bound.calls().size(); call++) {
+            CallCursor result = calls.result(call);
+            put(call, result == null ? null : result.run().value(result.row()));
+            if (result != null) {
+                putBeside(result.run().beside(result.row()));
             }
         }
+        calls.advance(1);
         return OutputRows.of(bound, time, row);
-    }
-
-    private boolean before(long a, long b) {
-        return bound.select().ascending() ? a < b : a > b;
     }
 
     private void putBeside(Object[] beside) {
@@ -84,14 +47,8 @@ final class AggregateRows implements Iterator<Object[]> {
         }
     }
 
-    /**
-     * A value of a row; where there is none, what stood there stays under fill(previous), unless it
-     * is of a later time.
-     */
     private void put(int place, Object value) {
-        if (value == null
-                && bound.select().fill() instanceof Fill.Previous
-                && bound.select().ascending()) {
+        if (value == null && OutputRows.repeatsPrevious(bound)) {
             return;
         }
         row[place] = value != null ? value : missing(place);

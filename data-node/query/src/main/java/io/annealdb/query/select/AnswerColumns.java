@@ -6,8 +6,10 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
+import io.annealdb.query.partial.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -15,10 +17,6 @@ import java.util.function.Function;
 
 /** Turns the rows of an answer into runs of columns, as a scan of stored series gives them. */
 final class AnswerColumns implements Iterator<SeriesColumns> {
-    private static final int ROWS_MAX = 1_000;
-
-    /** Of a run, which has fewer rows where they are wide. */
-    private static final int VALUES_MAX = 64_000;
 
     private final QueryResult answer;
     private final Function<String, List<FieldType>> typesOf;
@@ -47,7 +45,10 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
             if (!series.name().equals(before)) {
                 types = typesOf.apply(series.name());
             }
-            key = SeriesKey.of(series.name(), series.tags());
+            key =
+                    series.rows() instanceof ComputedRows computed
+                            ? computed.series()
+                            : SeriesKey.of(series.name(), series.tags());
         }
         return true;
     }
@@ -64,8 +65,14 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
         if (!hasNext()) {
             throw new NoSuchElementException("no more rows");
         }
+        if (series.rows() instanceof ComputedRows computed) {
+            SeriesColumns run = computed.nextRun();
+            Column[] columns = new Column[types.size()];
+            Arrays.setAll(columns, i -> finite(run.columns()[i]));
+            return new SeriesColumns(key, run.times(), columns);
+        }
         List<Object[]> rows = new ArrayList<>();
-        int rowsMax = Math.min(ROWS_MAX, 1 + VALUES_MAX / series.columns().size());
+        int rowsMax = RunLength.of(series.columns().size());
         while (rows.size() < rowsMax && series.rows().hasNext()) {
             rows.add(series.rows().next());
         }
@@ -94,20 +101,28 @@ final class AnswerColumns implements Iterator<SeriesColumns> {
                     texts[row] = value.toString().getBytes(StandardCharsets.UTF_8);
                     bits[row] = row;
                 } else {
-                    bits[row] = bits(type, value);
+                    bits[row] = Values.bits(type, value);
                 }
             }
         }
         return new Column(any ? type : null, bits, present, texts);
     }
 
-    private static long bits(FieldType type, Object value) {
-        if (value instanceof Boolean truth) {
-            return truth ? 1 : 0;
+    /**
+     * Always with {@code present}: the shortcuts of aggregates for a column without gaps take each
+     * time to come once.
+     */
+    private static Column finite(Column column) {
+        long[] bits = column.bits();
+        boolean whole = column.type() != FieldType.FLOAT;
+        boolean[] present = new boolean[bits.length];
+        boolean any = false;
+        for (int row = 0; row < bits.length; row++) {
+            present[row] =
+                    column.has(row)
+                            && (whole || Double.isFinite(Double.longBitsToDouble(bits[row])));
+            any |= present[row];
         }
-        Number number = (Number) value;
-        return type == FieldType.FLOAT
-                ? Double.doubleToRawLongBits(number.doubleValue())
-                : number.longValue();
+        return new Column(any ? column.type() : null, bits, present, null);
     }
 }

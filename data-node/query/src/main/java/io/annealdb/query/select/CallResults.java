@@ -1,9 +1,10 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.AbstractIterator;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Fill;
-import io.annealdb.query.exec.CallPoint;
+import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.CallSpec.Aggregate;
@@ -11,11 +12,8 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.transform.Transformation;
 import io.annealdb.query.transform.Transformations;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.Iterator;
-import java.util.NoSuchElementException;
 import java.util.function.Function;
 
 /**
@@ -67,20 +65,20 @@ final class CallResults {
     }
 
     private TransformationPass newPass() {
-        return new TransformationPass(bound.select(), stored.open(), context);
+        return new TransformationPass(bound, stored.open(), context);
     }
 
     private TransformationPass.Results add(CallSpec.Transformation call, TransformationPass pass) {
-        return pass.add(transformation(call), stored.columns().get(call.column()), call.lookback());
+        return pass.add(call, transformation(call), stored.columns().get(call.column()));
     }
 
-    private Iterator<CallPoint> of(CallSpec call) {
+    private Iterator<CallRun> of(CallSpec call) {
         return call instanceof Aggregate aggregate
                 ? of(aggregate)
                 : of((CallSpec.Transformation) call);
     }
 
-    private Iterator<CallPoint> of(Aggregate call) {
+    private Iterator<CallRun> of(Aggregate call) {
         CompiledSelect select = bound.select();
         CallPoints points = totals.apply(call);
         boolean filled =
@@ -88,12 +86,12 @@ final class CallResults {
                         && !(select.fill() instanceof Fill.None)
                         && !call.keepsTimes()
                         && !call.listsValues();
-        return filled ? new FilledPoints(points, call, select, context) : points.points();
+        return filled ? new FilledPoints(points, call, bound, context) : points.runs();
     }
 
-    private Iterator<CallPoint> of(CallSpec.Transformation call) {
+    private Iterator<CallRun> of(CallSpec.Transformation call) {
         if (call.input() instanceof CallSpec inner) {
-            return new TransformedPoints(of(inner), transformation(call));
+            return new TransformedPoints(of(inner), transformation(call), call.resultType());
         }
         if (!stored.has(call.column())) {
             return Collections.emptyIterator();
@@ -123,41 +121,40 @@ final class CallResults {
     /**
      * What a transformation makes of points, computed as it is asked for; empty points are skipped.
      */
-    private static final class TransformedPoints implements Iterator<CallPoint> {
-        private final Iterator<CallPoint> input;
+    private static final class TransformedPoints extends AbstractIterator<CallRun> {
+        private final Iterator<CallRun> input;
         private final Transformation transformation;
-        private final Deque<CallPoint> ready = new ArrayDeque<>();
+        private final FieldType resultType;
         private boolean ended;
 
-        TransformedPoints(Iterator<CallPoint> input, Transformation transformation) {
+        TransformedPoints(
+                Iterator<CallRun> input, Transformation transformation, FieldType resultType) {
             this.input = input;
             this.transformation = transformation;
+            this.resultType = resultType;
         }
 
         @Override
-        public boolean hasNext() {
-            while (ready.isEmpty() && input.hasNext()) {
-                CallPoint point = input.next();
-                if (point.value() != null) {
-                    transformation.add(point.time(), point.value(), this::give);
+        protected CallRun computeNext() {
+            if (ended) {
+                return endOfData();
+            }
+            CallRun in = input.hasNext() ? input.next() : null;
+            CallRun out = new CallRun(resultType, in == null ? 0 : in.size());
+            if (in == null) {
+                ended = !transformation.end(out::add);
+            } else {
+                transform(in, out::add);
+            }
+            return out;
+        }
+
+        private void transform(CallRun in, Transformation.Output out) {
+            for (int row = 0; row < in.size(); row++) {
+                if (in.has(row)) {
+                    transformation.add(in.times()[row], in.bits(row), out);
                 }
             }
-            while (ready.isEmpty() && !ended) {
-                ended = !transformation.end(this::give);
-            }
-            return !ready.isEmpty();
-        }
-
-        private void give(long time, Object value) {
-            ready.add(new CallPoint(time, value, null));
-        }
-
-        @Override
-        public CallPoint next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("no more points");
-            }
-            return ready.remove();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
@@ -9,12 +10,12 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A SELECT of aggregates, selectors and transformations. */
 final class CallSelect extends SelectRun {
@@ -43,10 +45,12 @@ final class CallSelect extends SelectRun {
     private final ShardTotals asked;
     private final boolean within;
     private final List<String> tags; // that groups are told apart by, sorted
+    private final Supplier<Optional<NumericSelect>> numeric;
     private BoundSelect bound;
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
-    private Map<GroupKey, CallPoint> percentiles; // where two passes have found them; else null
+    private Map<GroupKey, PartialAggregate.Result>
+            percentiles; // where two passes have found them; else null
     private GroupValues stored; // where values are needed as they are stored; else null
     private GroupUnion union; // where one scan has read them beside totals; else null
     private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
@@ -69,6 +73,7 @@ final class CallSelect extends SelectRun {
         this.shards = shards;
         this.asked = new ShardTotals(shards);
         this.within = within;
+        this.numeric = Suppliers.memoize(() -> NumericSelect.of(bound));
         this.tags = SeriesGroups.sortedDimensions(bound);
         List<ColumnReader.Wanted> wanted = new ArrayList<>();
         for (CallSpec.Aggregate call : bound.aggregates()) {
@@ -266,17 +271,17 @@ final class CallSelect extends SelectRun {
     /** What aggregates come to in a group. */
     private Function<CallSpec.Aggregate, CallPoints> results(GroupKey group, QueryContext held) {
         if (percentiles != null) {
-            return call -> CallPoints.of(List.of(percentiles.get(group)));
+            return call -> CallPoints.of(percentiles.get(group), call.resultType());
         }
         if (totals != null) {
             boolean alone = bound.calls().size() == 1;
             return call ->
                     call.listsValues() || call.keepsTimes()
-                            ? CallPoints.of(totals.eachPoint(group, call), 0, 0)
+                            ? new CallPoints(totals.eachPoint(group, call), 0, 0)
                             : CallPoints.ofParts(totals.points(group, call, alone));
         }
         if (bound.aggregates().isEmpty()) {
-            return call -> CallPoints.of(List.of());
+            return call -> CallPoints.NONE;
         }
         List<SeriesPredicate> both = new ArrayList<>(List.of(reads.get(0).series()));
         group.tagMap().forEach((tag, value) -> both.add(new SeriesPredicate.TagIs(tag, value)));
@@ -405,8 +410,12 @@ final class CallSelect extends SelectRun {
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
         boolean hasValues = stored != null && (union == null || union.hasValues());
         GroupValues.Rows rows = hasValues ? stored.rows(group, ofGroup) : GroupValues.Rows.NONE;
-        return new AggregateRows(
-                bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
+        CallMerge calls =
+                new CallMerge(
+                        bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
+        return numeric.get().isPresent()
+                ? new ComputedRows(numeric.get().get(), group, calls)
+                : new AggregateRows(bound, calls);
     }
 
     @Override
@@ -419,7 +428,9 @@ final class CallSelect extends SelectRun {
                         && what.portable()
                         && TotalBlocks.canShow(bound, what);
         if (!possible) {
-            return Optional.empty();
+            return reads.size() == 1
+                    ? numeric.get().map(any -> computedBlocks(reads.get(0).measurement()))
+                    : Optional.empty();
         }
         Iterator<GroupKey> groups = groups();
         if (totals == null || totals.hasLongGroups()) {

@@ -1,13 +1,14 @@
 package io.annealdb.query.select;
 
-import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryLimits;
 import io.annealdb.query.ast.Fill;
-import io.annealdb.query.exec.CallPoint;
+import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.partial.Values;
+import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.BucketFinder;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.CompiledSelect;
 import java.util.Iterator;
@@ -18,34 +19,35 @@ import java.util.NoSuchElementException;
  * The previous result is the one before in time, in whatever order the answer is. Buckets begin
  * with the range, or, where the statement does not bound it, with the first result.
  */
-final class FilledPoints implements Iterator<CallPoint> {
-    /**
-     * Buckets between two looks whether the query goes on: empty ones cost no read that would look.
-     */
-    private static final int UNWATCHED_MAX = 4_096;
-
-    private final PeekingIterator<CallPoint> points;
+final class FilledPoints implements Iterator<CallRun> {
+    private final CallCursor points;
+    private final int runRows;
     private final CompiledSelect select;
     private final Fill fill;
     private final FieldType type;
     private final QueryContext context;
+    private final Object number; // of fill(); else null
+    private final BucketFinder finder;
     private final long lastBucket;
     private long bucket;
     private boolean ended;
-    private CallPoint previous;
-    private int unwatched;
+    private CallRun previous; // with the result that was given last; null before the first
+    private int previousRow;
 
-    FilledPoints(CallPoints of, Aggregate call, CompiledSelect select, QueryContext context) {
-        this.points = of.points();
+    FilledPoints(CallPoints of, Aggregate call, BoundSelect bound, QueryContext context) {
+        this.points = CallCursor.ofAll(of.runs());
+        this.runRows = RunLength.of(bound);
         this.context = context;
-        this.select = select;
+        this.select = bound.select();
+        this.finder = new BucketFinder(select.buckets());
         this.fill =
                 call.counts() && select.fill() instanceof Fill.Null
                         ? new Fill.Number(0L)
                         : select.fill();
         this.type = call.resultType();
+        this.number = fill instanceof Fill.Number given ? Values.filled(given.value(), type) : null;
         boolean ascending = select.ascending();
-        this.ended = !points.hasNext();
+        this.ended = !points.hasResult();
         long low =
                 select.lowerBound()
                         ? select.bucket(select.minTime(call.lookback()))
@@ -84,73 +86,83 @@ final class FilledPoints implements Iterator<CallPoint> {
     }
 
     @Override
-    public CallPoint next() {
+    public CallRun next() {
         if (ended) {
             throw new NoSuchElementException("no more buckets");
         }
-        if (++unwatched == UNWATCHED_MAX) {
-            unwatched = 0;
-            context.checkCancelled();
-        }
-        CallPoint point;
-        if (points.hasNext() && reaches(bucket, points.peek().time())) {
-            point = points.next();
-            previous = point;
-            if (!reaches(point.time(), bucket)) {
-                return point; // of a bucket of a subquery that begins before the range
+        context.checkCancelled(); // empty buckets cost no read that would check
+        long left =
+                count(
+                        Math.min(bucket, lastBucket),
+                        Math.max(bucket, lastBucket),
+                        select.interval());
+        CallRun out = new CallRun(type, (int) Math.min(runRows, left));
+        do {
+            addNext(out);
+        } while (!ended && out.size() < runRows && !isBetweenParts());
+        return out;
+    }
+
+    /**
+     * A run has the results of one part at most. Memory has room for these, and {@link TimeParts}
+     * keeps a part only until the next but one is read.
+     */
+    private boolean isBetweenParts() {
+        return points.remaining() == 0 && points.hasResult();
+    }
+
+    private void addNext(CallRun out) {
+        if (points.hasResult() && reaches(bucket, points.time())) {
+            long time = points.time();
+            previous = points.run();
+            previousRow = points.row();
+            points.advance(1);
+            out.addCopy(time, previous, previousRow, previous.beside(previousRow));
+            if (time != bucket) {
+                return; // of a bucket of a subquery that begins before the range
             }
-            bucket = point.time();
         } else {
-            boolean older = fill instanceof Fill.Previous && !select.ascending();
-            point = older ? older() : new CallPoint(bucket, filled(), null);
+            addFilled(out);
         }
         ended = reaches(bucket, lastBucket);
         if (!ended) {
-            bucket = select.buckets().next(bucket, select.ascending());
+            bucket = finder.around(bucket).next(bucket, select.ascending());
         }
-        return point;
     }
 
-    /** Whether a time is at another or behind it, in the order of the answer. */
+    /** Whether a time is at another or after it, in the order of the answer. */
     private boolean reaches(long time, long other) {
         return select.ascending() ? time >= other : time <= other;
     }
 
-    /** Where time descends, the result before in time comes next. */
-    private CallPoint older() {
-        if (!points.hasNext()) {
-            return new CallPoint(bucket, null, null);
+    private void addFilled(CallRun out) {
+        if (fill instanceof Fill.Previous && select.ascending() && previous != null) {
+            out.addCopy(bucket, previous, previousRow, null);
+        } else if (fill instanceof Fill.Previous && !select.ascending() && points.hasResult()) {
+            // The result before in time comes next.
+            out.addCopy(bucket, points.run(), points.row(), points.run().beside(points.row()));
+        } else if (fill instanceof Fill.Linear
+                && type.numeric()
+                && previous != null
+                && points.hasResult()) {
+            out.add(
+                    bucket,
+                    interpolated(previous.bits(previousRow), points.run().bits(points.row())));
+        } else {
+            out.add(bucket, number, null);
         }
-        CallPoint next = points.peek();
-        return new CallPoint(bucket, next.value(), next.beside());
     }
 
-    private Object filled() {
-        if (fill instanceof Fill.Number number) {
-            return Values.filled(number.value(), type);
-        }
-        if (fill instanceof Fill.Previous) {
-            return previous == null ? null : previous.value();
-        }
-        return fill instanceof Fill.Linear ? between() : null;
-    }
-
-    private Object between() {
-        boolean numbers = type != null && type.numeric();
-        if (!numbers || previous == null || !points.hasNext()) {
-            return null;
-        }
-        CallPoint next = points.peek();
+    private long interpolated(long previousBits, long nextBits) {
         long interval = select.interval();
-        long from = previous.time() / interval;
-        double whole = next.time() / interval - from;
+        long from = previous.times()[previousRow] / interval;
+        double whole = points.time() / interval - from;
         double part = bucket / interval - from;
-        double low = ((Number) previous.value()).doubleValue();
-        if (type == FieldType.FLOAT) {
-            double slope = (((Number) next.value()).doubleValue() - low) / whole;
-            return slope * part + low;
+        if (type != FieldType.FLOAT) {
+            return (long) ((nextBits - previousBits) / whole * part + previousBits);
         }
-        long rise = (Long) next.value() - (Long) previous.value();
-        return (long) (rise / whole * part + low);
+        double low = Double.longBitsToDouble(previousBits);
+        double slope = (Double.longBitsToDouble(nextBits) - low) / whole;
+        return Double.doubleToRawLongBits(slope * part + low);
     }
 }

@@ -16,11 +16,23 @@ final class OutputRows {
         Object[] out = new Object[bound.outputs().size() + 1];
         out[0] = time;
         for (int i = 1; i < out.length; i++) {
-            Object value = bound.outputs().get(i - 1).of(row);
-            boolean number = !(value instanceof Double d) || Double.isFinite(d);
-            out[i] = number ? value : null;
+            out[i] = shown(bound.outputs().get(i - 1).of(row));
         }
         return out;
+    }
+
+    /** Null for a float that is not finite. */
+    static Object shown(Object value) {
+        return value instanceof Double number && !Double.isFinite(number) ? null : value;
+    }
+
+    /**
+     * Whether a row without a value takes that of the row before; a call takes none of a later
+     * time.
+     */
+    static boolean repeatsPrevious(BoundSelect bound) {
+        return bound.select().fill() instanceof Fill.Previous
+                && (bound.calls().isEmpty() || bound.select().ascending());
     }
 
     /** What stands where a row has no value: null, or the number of fill(). */

@@ -10,7 +10,6 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.CallPoint;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
@@ -151,9 +150,9 @@ final class PercentileSearch {
      * @return empty if the groups take too much heap, or a point was deleted or overwritten between
      *     the passes
      */
-    Optional<Map<GroupKey, CallPoint>> inTwoPasses() {
+    Optional<Map<GroupKey, PartialAggregate.Result>> inTwoPasses() {
         QueryContext passes = context.part();
-        Optional<Map<GroupKey, CallPoint>> found;
+        Optional<Map<GroupKey, PartialAggregate.Result>> found;
         try {
             found = ranks(passes).flatMap(ranks -> points(ranks, passes));
         } finally {
@@ -193,7 +192,7 @@ final class PercentileSearch {
         }
     }
 
-    private Optional<Map<GroupKey, CallPoint>> points(
+    private Optional<Map<GroupKey, PartialAggregate.Result>> points(
             Map<GroupKey, ValueRank> ranks, QueryContext passes) {
         if (ranks.isEmpty()) {
             return Optional.of(Map.of());
@@ -213,13 +212,13 @@ final class PercentileSearch {
                     }
                     return true;
                 });
-        Map<GroupKey, CallPoint> points = new LinkedHashMap<>();
+        Map<GroupKey, PartialAggregate.Result> points = new LinkedHashMap<>();
         for (GroupKey group : ranks.keySet()) {
             PartialAggregate.Result point = equal.result(slots.get(group)).orElse(null);
             if (point == null || !reserve(Values.heapBytes(point.beside()), passes)) {
                 return Optional.empty();
             }
-            points.put(group, new CallPoint(point.time(), point.value(), point.beside()));
+            points.put(group, point);
         }
         return Optional.of(points);
     }

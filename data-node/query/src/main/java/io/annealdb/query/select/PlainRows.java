@@ -58,10 +58,16 @@ final class PlainRows implements StoredRows {
         int size = 0;
         for (long bytes = 0; size < wanted && bytes < bytesMax && rows.hasNext(); ) {
             SeriesCursor head = merged.head();
-            runs[size] = head.shown(columns);
-            bytes += hasTexts ? rowBytes + textBytes(runs[size], head.row()) : rowBytes;
-            at[size++] = head.row();
-            rows.pass();
+            StoredRun run = head.shown(columns);
+            int row = head.row();
+            for (int end = row + merged.consecutive(wanted - size);
+                    row < end && bytes < bytesMax;
+                    row++) {
+                bytes += hasTexts ? rowBytes + textBytes(run, row) : rowBytes;
+                runs[size] = run;
+                at[size++] = row;
+            }
+            rows.pass(row - head.row());
         }
         return new RowBlock(size, runs, at);
     }

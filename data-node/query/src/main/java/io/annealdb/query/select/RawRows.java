@@ -2,7 +2,6 @@ package io.annealdb.query.select;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagFinder;
-import io.annealdb.query.ast.Fill;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
@@ -15,7 +14,7 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 
 /** The rows of one group as they are stored, in order of time, LIMIT and OFFSET applied. */
-final class RawRows implements Iterator<Object[]> {
+final class RawRows implements Iterator<Object[]>, ComputedRows.Source {
     private final BoundSelect bound;
     private final OrderedRows rows;
     private final Object[] row;
@@ -31,8 +30,7 @@ final class RawRows implements Iterator<Object[]> {
         CompiledSelect select = bound.select();
         this.rowsMax = select.limit() == 0 ? Long.MAX_VALUE : select.limit();
         for (long skipped = 0; skipped < select.rowOffset() && hasNext(); skipped++) {
-            pass();
-            given--;
+            rows.advance();
         }
     }
 
@@ -60,14 +58,25 @@ final class RawRows implements Iterator<Object[]> {
         SeriesCursor at = rows.head();
         long time = at.time();
         take(at);
-        pass();
+        pass(1);
         return OutputRows.of(bound, time, row);
     }
 
-    /** Goes on after the next row. */
-    void pass() {
-        given++;
-        rows.advance();
+    @Override
+    public void moveTo(RunBuilder out, int wanted) {
+        SeriesCursor at = rows.head();
+        int count = rows.consecutive((int) Math.min(wanted, left()));
+        out.addRows(at.run().times(), at.row(), count);
+        for (int column = 0; column < row.length; column++) {
+            out.set(column, at.run().columns()[column], at.row());
+        }
+        pass(count);
+    }
+
+    /** Goes on after some {@link OrderedRows#consecutive} rows. */
+    void pass(int count) {
+        given += count;
+        rows.advance(count);
     }
 
     /** Column by column; null for a field. */
@@ -91,7 +100,7 @@ final class RawRows implements Iterator<Object[]> {
             ColumnRef ref = bound.columns().get(i);
             Object value =
                     ref.field() ? Values.of(at.run().columns()[column++], at.row()) : tags[i];
-            if (value != null || !(bound.select().fill() instanceof Fill.Previous)) {
+            if (value != null || !OutputRows.repeatsPrevious(bound)) {
                 row[i] =
                         value != null
                                 ? value

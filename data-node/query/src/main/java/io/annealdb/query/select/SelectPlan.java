@@ -159,7 +159,7 @@ record SelectPlan(
             QueryContext context,
             Runnable release) {
         return bound.calls().isEmpty()
-                ? new StoredSelect(bound, reads, shards, context, release)
+                ? new StoredSelect(bound, reads, shards, within, context, release)
                 : new CallSelect(bound, reads, shards, within, context, release);
     }
 

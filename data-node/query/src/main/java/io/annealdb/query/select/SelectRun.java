@@ -1,8 +1,10 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.AbstractIterator;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ResultSeries;
+import io.annealdb.query.SeriesBlock;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
@@ -105,6 +107,30 @@ abstract class SelectRun implements SelectResult {
                 SeriesGroups.sortedDimensions(asked),
                 columns,
                 asked.select().buckets().zone());
+    }
+
+    /** The first series of one measurement, as long as they are short {@link ComputedRows}. */
+    protected final Iterator<SeriesBlock> computedBlocks(String measurement) {
+        SeriesBlockBuilder block = blockOf(measurement);
+        return new AbstractIterator<>() {
+            @Override
+            protected SeriesBlock computeNext() {
+                if (!hasShortSeries()) {
+                    return endOfData();
+                }
+                block.begin();
+                do {
+                    block.add(
+                            ((ComputedRows) SelectRun.this.next().rows())
+                                    .nextBlock(Integer.MAX_VALUE));
+                } while (!block.isFull() && hasShortSeries());
+                return block.build();
+            }
+        };
+    }
+
+    private boolean hasShortSeries() {
+        return hasNext() && next.rows() instanceof ComputedRows rows && rows.fitOneBlock();
     }
 
     @Override

@@ -39,6 +39,7 @@ final class StoredSelect extends SelectRun {
     private final List<MeasurementRead> reads;
     private final OpenShards shards;
     private final StoredColumns plain; // where nothing is computed; else null
+    private final NumericSelect numeric; // where rows are computed in columns; else null
     private final long rowsMax;
     private final StoredGroups stored;
 
@@ -47,12 +48,14 @@ final class StoredSelect extends SelectRun {
 
     /**
      * @param shards in which the reads are, those of subqueries aside
+     * @param within whether it is a subquery
      * @param release gives back the shards; run once
      */
     StoredSelect(
             BoundSelect bound,
             List<MeasurementRead> reads,
             OpenShards shards,
+            boolean within,
             QueryContext context,
             Runnable release) {
         super(bound, context, release);
@@ -69,6 +72,7 @@ final class StoredSelect extends SelectRun {
         boolean oneLimitedGroup = limitsMeasurements() && shown.size() == 1;
         this.reads = oneLimitedGroup ? List.of(shown.get(0).ranked(RowOrder.of(bound))) : shown;
         this.plain = PlainColumns.of(bound);
+        this.numeric = plain == null || within ? NumericSelect.of(bound).orElse(null) : null;
         this.stored = new StoredGroups(bound, this.context);
         this.inBatches = oneLimitedGroup && TimeBatches.areWorthIt(this.reads.get(0));
     }
@@ -128,11 +132,14 @@ final class StoredSelect extends SelectRun {
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        return rows(
+        OrderedRows merged =
                 inBatches
                         ? TimeBatches.of(
                                 reads.get(0), bound.select().ascending(), this::batch, ofGroup)
-                        : stored.rows(group, ofGroup));
+                        : stored.rows(group, ofGroup);
+        return numeric == null
+                ? rows(merged)
+                : new ComputedRows(numeric, group, new RawRows(bound, merged));
     }
 
     private OrderedRows batch(MeasurementRead read, QueryContext ofBatch) {
@@ -149,6 +156,9 @@ final class StoredSelect extends SelectRun {
 
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
+        if (reads.size() == 1 && numeric != null) {
+            return Optional.of(computedBlocks(reads.get(0).measurement()));
+        }
         if (reads.size() != 1 || begun() || plain == null || bound.select().rowOffset() > 0) {
             return Optional.empty();
         }

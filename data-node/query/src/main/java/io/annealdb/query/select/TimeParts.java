@@ -1,14 +1,13 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.AbstractIterator;
-import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.Spill;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.CallPoint;
+import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.plan.CallSpec.Aggregate;
@@ -172,27 +171,25 @@ final class TimeParts {
     CallPoints points(GroupKey group, Aggregate call) {
         OptionalLong first = edges().pickedTime(edge("first", call));
         if (first.isEmpty()) {
-            return CallPoints.of(Collections.emptyIterator(), 0, 0);
+            return CallPoints.NONE;
         }
         long early = what.times().bucket(first.getAsLong());
         long late = what.times().bucket(edges.pickedTime(edge("last", call)).orElseThrow());
         boolean ascending = what.times().ascending();
-        Iterator<CallPoint> points =
+        Iterator<CallRun> points =
                 new AbstractIterator<>() {
                     private int next;
-                    private Iterator<CallPoint> ofPart = Collections.emptyIterator();
+                    private Iterator<CallRun> ofPart = Collections.emptyIterator();
 
                     @Override
-                    protected CallPoint computeNext() {
+                    protected CallRun computeNext() {
                         while (!ofPart.hasNext() && hasPart(next)) {
-                            ofPart =
-                                    Iterables.concat(part(next++).points(group, plain(call), false))
-                                            .iterator();
+                            ofPart = part(next++).points(group, plain(call), false).iterator();
                         }
                         return ofPart.hasNext() ? ofPart.next() : endOfData();
                     }
                 };
-        return CallPoints.of(points, ascending ? early : late, ascending ? late : early);
+        return new CallPoints(points, ascending ? early : late, ascending ? late : early);
     }
 
     private boolean hasPart(int number) {

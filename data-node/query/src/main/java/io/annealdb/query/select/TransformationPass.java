@@ -1,16 +1,18 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.HeldBytes;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.exec.CallPoint;
-import io.annealdb.query.partial.Values;
+import io.annealdb.query.exec.CallRun;
+import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
 import io.annealdb.query.transform.Transformation;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -21,10 +23,8 @@ import java.util.function.Supplier;
  * work on. Results that wait to be taken count as held. For one thread.
  */
 final class TransformationPass {
-    /** A result in a queue. */
-    private static final int POINT_BYTES = 56;
-
     private final CompiledSelect select;
+    private final int runRows;
     private final Supplier<OrderedRows> open;
     private final HeldBytes held;
     private final List<Results> calls = new ArrayList<>();
@@ -32,8 +32,9 @@ final class TransformationPass {
     private long queued;
     private boolean ended;
 
-    TransformationPass(CompiledSelect select, Supplier<OrderedRows> open, QueryContext context) {
-        this.select = select;
+    TransformationPass(BoundSelect bound, Supplier<OrderedRows> open, QueryContext context) {
+        this.select = bound.select();
+        this.runRows = RunLength.of(bound);
         this.open = open;
         this.held = new HeldBytes(context.holding());
     }
@@ -42,41 +43,54 @@ final class TransformationPass {
      * Before any row is read.
      *
      * @param column which of the rows' the field is
-     * @param lookback ns before the statement's range that count too
      */
-    Results add(Transformation transformation, int column, long lookback) {
-        Results results = new Results(transformation, column, lookback);
+    Results add(CallSpec.Transformation call, Transformation transformation, int column) {
+        Results results = new Results(call, transformation, column);
         calls.add(results);
         return results;
     }
 
-    /**
-     * Reads a row, unless it comes after a time in the statement's order; false if none was read.
-     */
-    boolean advanceTo(long time) {
-        SeriesCursor next = ended ? null : head();
-        boolean after =
-                next != null && (select.ascending() ? next.time() > time : next.time() < time);
-        return !after && advance();
+    /** Whether all rows up to a time, in the statement's order, have given their results. */
+    boolean isPast(long time) {
+        if (ended) {
+            return true;
+        }
+        SeriesCursor next = head();
+        return next != null && (select.ascending() ? next.time() > time : next.time() < time);
     }
 
-    /** Reads a row, or ends the transformations after the last; false once they have ended. */
+    /** Reads some rows, or ends the transformations after the last; false once they have ended. */
     boolean advance() {
         if (ended) {
             return false;
         }
-        SeriesCursor row = head();
-        if (row == null) {
+        held.are(queued * CallRun.RESULT_BYTES);
+        if (head() == null) {
             ended = true;
             calls.forEach(Results::end);
-        } else {
-            for (int call = 0; call < calls.size(); call++) {
-                calls.get(call).take(row);
-            }
-            rows.advance();
         }
-        held.are(queued * POINT_BYTES);
+        for (int left = runRows; left > 0 && rows.head() != null; ) {
+            SeriesCursor head = rows.head();
+            int count = rows.consecutive(left);
+            if (!feed(head, count)) {
+                ended = true; // the next row may be far away
+                break;
+            }
+            rows.advance(count);
+            left -= count;
+        }
         return true;
+    }
+
+    /** Returns whether any call wants more rows. */
+    private boolean feed(SeriesCursor from, int count) {
+        boolean more = false;
+        for (int i = 0; i < calls.size(); i++) {
+            Results call = calls.get(i);
+            call.take(from.run(), from.row(), from.row() + count);
+            more |= call.wanted > 0;
+        }
+        return more;
     }
 
     private SeriesCursor head() {
@@ -87,72 +101,80 @@ final class TransformationPass {
     }
 
     /** Of one transformation. {@link #hasNext} reads as many rows as it takes. */
-    final class Results implements Iterator<CallPoint>, Transformation.Output {
+    final class Results implements Iterator<CallRun>, Transformation.Output {
         private final Transformation transformation;
+        private final FieldType type;
         private final int column;
         private final long min;
         private final long max;
-        private final Deque<CallPoint> ready = new ArrayDeque<>(2);
-        private boolean abandoned;
+        private CallRun ready; // null without any
+        private int expected; // as many as were taken last
+        private long wanted = Long.MAX_VALUE;
 
-        private Results(Transformation transformation, int column, long lookback) {
+        private Results(CallSpec.Transformation call, Transformation transformation, int column) {
             this.transformation = transformation;
+            this.type = call.resultType();
             this.column = column;
             // Buckets of a subquery begin before the range that they are of.
-            boolean all = lookback == select.lookback();
-            this.min = all ? Long.MIN_VALUE : select.minTime(lookback);
-            this.max = all ? Long.MAX_VALUE : select.maxTime(lookback);
+            boolean all = call.lookback() == select.lookback();
+            this.min = all ? Long.MIN_VALUE : select.minTime(call.lookback());
+            this.max = all ? Long.MAX_VALUE : select.maxTime(call.lookback());
         }
 
-        private void take(SeriesCursor row) {
-            long time = row.time();
-            if (!abandoned && time >= min && time <= max) {
-                Object value = Values.of(row.run().columns()[column], row.row());
-                if (value != null) {
-                    transformation.add(time, value, this);
+        private void take(SeriesColumns run, int from, int to) {
+            Column values = run.columns()[column];
+            for (int row = from; row < to && wanted > 0; row++) {
+                long time = run.times()[row];
+                if (time >= min && time <= max && values.has(row)) {
+                    transformation.add(time, values.bits()[row], this);
                 }
             }
         }
 
         private void end() {
-            for (boolean more = !abandoned; more; ) {
+            for (boolean more = wanted > 0; more; ) {
                 more = transformation.end(this);
             }
         }
 
         @Override
-        public void give(long time, Object value) {
-            ready.add(new CallPoint(time, value, null));
+        public void give(long time, long bits) {
+            if (ready == null) {
+                ready = new CallRun(type, expected);
+            }
+            ready.add(time, bits);
             queued++;
+            wanted--;
         }
 
         /** Whether there is a next one without reading a row. */
         boolean isReady() {
-            return !ready.isEmpty();
+            return ready != null;
         }
 
-        /** No more are wanted. */
-        void abandon() {
-            abandoned = true;
-            queued -= ready.size();
-            ready.clear();
+        /** No more than so many are wanted; before any row is read. */
+        void limit(long results) {
+            wanted = results;
         }
 
         @Override
         public boolean hasNext() {
-            for (boolean more = true; more && ready.isEmpty(); ) {
+            for (boolean more = true; more && ready == null; ) {
                 more = advance();
             }
             return isReady();
         }
 
         @Override
-        public CallPoint next() {
+        public CallRun next() {
             if (!hasNext()) {
                 throw new NoSuchElementException("no more points");
             }
-            queued--;
-            return ready.remove();
+            CallRun next = ready;
+            ready = null;
+            queued -= next.size();
+            expected = Math.min(next.size(), runRows);
+            return next;
         }
     }
 }

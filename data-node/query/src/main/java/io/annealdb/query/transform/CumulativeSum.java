@@ -11,13 +11,13 @@ final class CumulativeSum implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
+    public void add(long time, long bits, Output out) {
         if (whole) {
-            wholeSum += (Long) value;
+            wholeSum += bits;
             out.give(time, wholeSum);
         } else {
-            sum += ((Number) value).doubleValue();
-            out.give(time, sum);
+            sum += Double.longBitsToDouble(bits);
+            out.giveFloat(time, sum);
         }
     }
 }

@@ -6,7 +6,7 @@ final class Difference implements Transformation {
     private final boolean nonNegative;
     private boolean any;
     private long lastTime;
-    private Object last;
+    private long last;
 
     Difference(boolean whole, boolean nonNegative) {
         this.whole = whole;
@@ -14,25 +14,25 @@ final class Difference implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
+    public void add(long time, long bits, Output out) {
         if (any && time == lastTime) {
             return;
         }
         if (any) {
-            double rise = between(last, value);
+            double rise = between(last, bits, whole);
             if (!nonNegative || !(rise < 0)) { // NaN stays
-                out.give(time, whole ? (Object) ((Long) value - (Long) last) : (Object) rise);
+                out.give(time, whole ? bits - last : Double.doubleToRawLongBits(rise));
             }
         }
         any = true;
         lastTime = time;
-        last = value;
+        last = bits;
     }
 
     /** Of whole numbers it is reckoned whole, and wraps. */
-    static double between(Object from, Object to) {
-        return from instanceof Long a && to instanceof Long b
-                ? (double) (b - a)
-                : ((Number) to).doubleValue() - ((Number) from).doubleValue();
+    static double between(long from, long to, boolean whole) {
+        return whole
+                ? (double) (to - from)
+                : Double.longBitsToDouble(to) - Double.longBitsToDouble(from);
     }
 }

@@ -11,7 +11,7 @@ final class Elapsed implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
+    public void add(long time, long bits, Output out) {
         if (any) {
             out.give(time, (time - lastTime) / unitNs);
         }

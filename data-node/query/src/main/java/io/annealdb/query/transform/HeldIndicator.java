@@ -9,9 +9,11 @@ final class HeldIndicator implements Transformation {
 
     private final Indicator indicator;
     private final long held;
+    private final boolean whole;
     private long count;
 
-    private HeldIndicator(Indicator indicator, long held) {
+    private HeldIndicator(Indicator indicator, long held, boolean whole) {
+        this.whole = whole;
         this.indicator = indicator;
         this.held = held == OWN ? indicator.warmCount() : held;
     }
@@ -19,11 +21,11 @@ final class HeldIndicator implements Transformation {
     /**
      * @param parameters the period; how many figures are held back; the kind of warmup
      */
-    static Transformation of(String function, List<Object> parameters) {
+    static Transformation of(String function, List<Object> parameters, boolean whole) {
         int period = Transformations.window(parameters.get(0));
         long held = parameters.size() > 1 ? (Long) parameters.get(1) : OWN;
         String warmup = parameters.size() > 2 ? (String) parameters.get(2) : "";
-        return new HeldIndicator(indicator(function, period, warmup), held);
+        return new HeldIndicator(indicator(function, period, warmup), held, whole);
     }
 
     private static Indicator indicator(String function, int period, String warmup) {
@@ -50,11 +52,11 @@ final class HeldIndicator implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
-        double figure = indicator.next(((Number) value).doubleValue());
+    public void add(long time, long bits, Output out) {
+        double figure = indicator.next(Transformations.asFloat(bits, whole));
         count++;
         if (count > held && !Double.isInfinite(figure)) {
-            out.give(time, figure);
+            out.giveFloat(time, figure);
         }
     }
 }

@@ -39,6 +39,7 @@ final class HoltWinters implements Transformation {
     private final long horizon;
     private final int season;
     private final boolean withFit;
+    private final boolean whole;
     private final long interval;
     private final Holding holding;
     private final HeldBytes held;
@@ -55,18 +56,25 @@ final class HoltWinters implements Transformation {
      * @param interval ns from value to value, positive
      * @param holding counts the values until the parameters are fitted
      */
-    HoltWinters(long horizon, long season, boolean withFit, long interval, Holding holding) {
+    HoltWinters(
+            long horizon,
+            long season,
+            boolean withFit,
+            boolean whole,
+            long interval,
+            Holding holding) {
         this.horizon = horizon;
         this.season = season < 2 ? 0 : (int) Math.min(Integer.MAX_VALUE, season);
         this.withFit = withFit;
+        this.whole = whole;
         this.interval = interval;
         this.holding = holding;
         this.held = new HeldBytes(holding);
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
-        points.add(new Point(time, ((Number) value).doubleValue()));
+    public void add(long time, long bits, Output out) {
+        points.add(new Point(time, Transformations.asFloat(bits, whole)));
         held.are((long) POINT_BYTES * points.size());
     }
 
@@ -87,7 +95,7 @@ final class HoltWinters implements Transformation {
         for (int i = 0; i < PORTION && left > 0; i++) {
             double value = forecast.next();
             if (!Double.isNaN(value)) {
-                out.give(nextTime, value);
+                out.giveFloat(nextTime, value);
             }
             nextTime += interval;
             left--;

@@ -25,8 +25,8 @@ final class Integral implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
-        double number = ((Number) value).doubleValue();
+    public void add(long time, long bits, Output out) {
+        double number = Transformations.asFloat(bits, whole);
         if (!any) {
             any = true;
             enterBucket(time);
@@ -52,7 +52,7 @@ final class Integral implements Transformation {
             last = atEnd;
             lastTime = end;
         }
-        out.give(start, sum);
+        out.giveFloat(start, sum);
         enterBucket(time);
         sum = 0;
     }
@@ -76,7 +76,7 @@ final class Integral implements Transformation {
     @Override
     public boolean end(Output out) {
         if (any && lastTime != start) {
-            out.give(start, sum);
+            out.giveFloat(start, sum);
         }
         return false;
     }

@@ -14,19 +14,18 @@ final class MovingAverage implements Transformation {
     }
 
     @Override
-    public void add(long time, Object value, Output out) {
+    public void add(long time, long bits, Output out) {
         int window = latest.window();
         size = Math.min(size + 1, window);
         if (whole) {
-            long number = (Long) value;
-            wholeSum += number - latest.push(number);
+            wholeSum += bits - latest.push(bits);
         } else {
-            double number = ((Number) value).doubleValue();
+            double number = Double.longBitsToDouble(bits);
             sum -= latest.push(number);
             sum += number;
         }
         if (size == window) {
-            out.give(time, (whole ? (double) wholeSum : sum) / window);
+            out.giveFloat(time, (whole ? (double) wholeSum : sum) / window);
         }
     }
 }

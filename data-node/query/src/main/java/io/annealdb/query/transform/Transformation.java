@@ -5,16 +5,23 @@ public interface Transformation {
     /** Where results go, in the order of the values. */
     @FunctionalInterface
     interface Output {
-        void give(long time, Object value);
+        /**
+         * @param bits an integer or the bits of a float, as the function's type says
+         */
+        void give(long time, long bits);
+
+        default void giveFloat(long time, double value) {
+            give(time, Double.doubleToRawLongBits(value));
+        }
     }
 
     /**
      * Takes the next value in.
      *
      * @param time ns; not before the last one in the statement's order
-     * @param value a Long or a Double; for elapsed anything but null
+     * @param bits an integer or the bits of a float; for elapsed anything
      */
-    void add(long time, Object value, Output out);
+    void add(long time, long bits, Output out);
 
     /**
      * Says that there are no more values.

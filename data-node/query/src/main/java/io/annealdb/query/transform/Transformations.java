@@ -39,6 +39,7 @@ public final class Transformations {
                 long perBucket = grouping.interval() > 0 ? grouping.interval() : NS_PER_S;
                 yield new Derivative(
                         first(parameters, perBucket),
+                        whole,
                         function.startsWith("non_negative"),
                         grouping.ascending());
             }
@@ -53,10 +54,15 @@ public final class Transformations {
                             (Long) parameters.get(0),
                             (Long) parameters.get(1),
                             function.endsWith("with_fit"),
+                            whole,
                             grouping.interval(),
                             grouping.holding());
-            default -> HeldIndicator.of(function, parameters);
+            default -> HeldIndicator.of(function, parameters, whole);
         };
+    }
+
+    static double asFloat(long bits, boolean whole) {
+        return whole ? bits : Double.longBitsToDouble(bits);
     }
 
     static int window(Object parameter) {

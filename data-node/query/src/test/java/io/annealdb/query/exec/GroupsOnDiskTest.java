@@ -2,7 +2,6 @@ package io.annealdb.query.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -72,23 +72,23 @@ class GroupsOnDiskTest {
 
     private static List<String> read(GroupTotals totals, Aggregation what) {
         List<String> all = new ArrayList<>();
-        totals.keys()
-                .forEachRemaining(
-                        key -> {
-                            for (Aggregate call : what.calls()) {
-                                Iterables.concat(totals.points(key, call, false))
-                                        .forEach(
-                                                point ->
-                                                        all.add(
-                                                                key
-                                                                        + " "
-                                                                        + call.function()
-                                                                        + " "
-                                                                        + point.time()
-                                                                        + " "
-                                                                        + point.value()));
-                            }
-                        });
+        for (Iterator<GroupKey> keys = totals.keys(); keys.hasNext(); ) {
+            GroupKey key = keys.next();
+            for (Aggregate call : what.calls()) {
+                for (CallRun run : totals.points(key, call, false)) {
+                    for (int row = 0; row < run.size(); row++) {
+                        all.add(
+                                key
+                                        + " "
+                                        + call.function()
+                                        + " "
+                                        + run.times()[row]
+                                        + " "
+                                        + run.value(row));
+                    }
+                }
+            }
+        }
         return all;
     }
 
@@ -166,7 +166,7 @@ class GroupsOnDiskTest {
             List<Object> found = new ArrayList<>();
             all.keys()
                     .forEachRemaining(
-                            key -> found.add(all.points(key, call, false).get(0).get(0).value()));
+                            key -> found.add(all.points(key, call, false).get(0).value(0)));
             values.values().forEach(Collections::sort);
             assertThat(found)
                     .isEqualTo(

@@ -36,9 +36,12 @@ class TransformationsTest {
         List<Result> out = new ArrayList<>();
         for (int i = 0; i < values.length; i++) {
             transformation.add(
-                    i * 10L, values[i], (time, value) -> out.add(new Result(time, value)));
+                    i * 10L,
+                    Double.doubleToRawLongBits(values[i]),
+                    (time, value) -> out.add(new Result(time, Double.longBitsToDouble(value))));
         }
-        while (transformation.end((time, value) -> out.add(new Result(time, value)))) {
+        while (transformation.end(
+                (time, value) -> out.add(new Result(time, Double.longBitsToDouble(value))))) {
             assertThat(out).hasSizeLessThan(1_000_000);
         }
         return out;
@@ -118,7 +121,7 @@ class TransformationsTest {
         Transformation average = Transformations.of("moving_average", List.of(2L), true, UNGROUPED);
         List<Object> out = new ArrayList<>();
         for (long value : new long[] {Long.MAX_VALUE / 2, Long.MAX_VALUE / 2, 1, 2}) {
-            average.add(0, value, (time, result) -> out.add(result));
+            average.add(0, value, (time, result) -> out.add(Double.longBitsToDouble(result)));
         }
         assertThat(out.get(out.size() - 1)).isEqualTo(1.5);
     }
@@ -162,7 +165,7 @@ class TransformationsTest {
                 Transformations.of("holt_winters", List.of(Long.MAX_VALUE, 0L), false, BY_TEN);
         List<Long> times = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            forecast.add(i * 10L, (double) i, (time, value) -> {});
+            forecast.add(i * 10L, Double.doubleToRawLongBits(i), (time, value) -> {});
         }
         assertThat(forecast.end((time, value) -> times.add(time))).isTrue();
         int first = times.size();
@@ -190,8 +193,8 @@ class TransformationsTest {
                 .hasMessage("killed");
         Transformation farApart =
                 Transformations.of("holt_winters", List.of(1L, 0L), false, BY_TEN);
-        farApart.add(0, 1.0, (time, value) -> {});
-        farApart.add(Long.MAX_VALUE / 2, 1.0, (time, value) -> {});
+        farApart.add(0, Double.doubleToRawLongBits(1.0), (time, value) -> {});
+        farApart.add(Long.MAX_VALUE / 2, Double.doubleToRawLongBits(1.0), (time, value) -> {});
         assertThatThrownBy(() -> farApart.end((time, value) -> {}))
                 .hasMessageStartingWith("max-select-buckets limit exceeded: (");
     }
@@ -212,7 +215,10 @@ class TransformationsTest {
                 Transformations.of("holt_winters", List.of(1L, 0L), false, counted);
         List<Object> out = new ArrayList<>();
         for (int i = 0; i < 4_000; i++) {
-            forecast.add(i / 1_000 * 10L, 1.0, (time, value) -> out.add(value));
+            forecast.add(
+                    i / 1_000 * 10L,
+                    Double.doubleToRawLongBits(1.0),
+                    (time, value) -> out.add(value));
         }
         forecast.end((time, value) -> out.add(value));
         assertThat(out).hasSize(1);
@@ -225,7 +231,8 @@ class TransformationsTest {
                 Transformations.of("holt_winters", List.of(3L, 4L), false, BY_TEN);
         List<Object> out = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            forecast.add(i / 5 * 10, (double) i, (time, value) -> out.add(value));
+            forecast.add(
+                    i / 5 * 10, Double.doubleToRawLongBits(i), (time, value) -> out.add(value));
         }
         assertThat(forecast.end((time, value) -> out.add(value))).isFalse();
         assertThat(out).isEmpty();

@@ -1,0 +1,26 @@
+package io.annealdb.query.select;
+
+import io.annealdb.query.plan.BoundSelect;
+
+/** How many rows of an answer are computed at once. */
+final class RunLength {
+    private static final int ROWS_MAX = 1_000;
+
+    /** A run has fewer rows where they are wide. */
+    private static final int VALUES_MAX = 64_000;
+
+    /** Under a lower LIMIT: a transformation may take many values for one result. */
+    private static final int LIMITED_MIN = 16;
+
+    private RunLength() {}
+
+    static int of(int columns) {
+        return Math.min(ROWS_MAX, 1 + VALUES_MAX / columns);
+    }
+
+    static int of(BoundSelect bound) {
+        int width =
+                Math.max(1 + bound.outputs().size(), bound.calls().size() + bound.columns().size());
+        return (int) Math.min(of(width), Math.max(LIMITED_MIN, RawRows.lookedAt(bound.select())));
+    }
+}

@@ -146,9 +146,10 @@ final class CallRules {
         if (depth > 0) {
             throw new QueryException("unsupported call: " + call.name());
         }
-        for (Expr argument : call.arguments()) {
+        for (int i = 0; i < call.arguments().size(); i++) {
+            Expr argument = call.arguments().get(i);
             if (!isLiteral(argument)) {
-                field(argument, wildcardAllowed, depth);
+                field(argument, wildcardAllowed && i == 0, depth); // only the first is expanded
             }
         }
     }
@@ -174,7 +175,7 @@ final class CallRules {
             if (!grouped) {
                 throw new QueryException(name + " aggregate requires a GROUP BY interval");
             }
-            nested((Expr.Call) input, buckets);
+            nested((Expr.Call) input, wildcardAllowed, buckets);
         } else {
             if (groupedHere) {
                 throw new QueryException("aggregate function required inside the call to " + name);
@@ -192,13 +193,13 @@ final class CallRules {
     }
 
     /** A call within a transformation: there {@code distinct} counts as any other. */
-    private void nested(Expr.Call call, int depth) {
+    private void nested(Expr.Call call, boolean wildcardAllowed, int depth) {
         if (call.name().equals("distinct")) {
             onlySelectors = false;
             distinct(call.arguments());
         } else {
             // A level of its own even without lookback, so that nested calls are told from others.
-            call(call, true, Math.max(depth, 1));
+            call(call, wildcardAllowed, Math.max(depth, 1));
         }
     }
 

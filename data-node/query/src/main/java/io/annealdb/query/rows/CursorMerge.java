@@ -75,7 +75,7 @@ final class CursorMerge implements OrderedRows {
         long bound = next.secondKey();
         long[] times = head.run().times();
         int end = head.row() + Math.min(rowsMax, times.length - head.row());
-        int row = order.key(times[end - 1]) < bound ? end : head.row() + 1;
+        int row = bound == LoserTree.END ? end : head.row() + 1;
         while (row < end && order.key(times[row]) < bound) {
             row++;
         }

@@ -5,20 +5,22 @@ import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * The series that a {@link SeriesHead} had at one moment, for a search by regular expression. It
- * takes the index's lock for each lookup, but tries names and keys without it: writers and all
- * other queries of the database need that lock. A head only grows, so what it has said stays true.
+ * The series that a {@link SeriesHead} had at one moment. It takes the index's lock for each
+ * lookup, but tries and visits names and keys without it: writers and all other queries of the
+ * database need that lock. A head only grows, so what it has said stays true. For one thread.
  */
 final class HeadView implements SeriesSet {
     private final SeriesHead head;
     private final Object lock;
     private final RoaringBitmap numbers;
     private final KeysInMemory keys;
+    private Set<String> tags; // null until asked for
 
     /** Under the lock. */
     HeadView(SeriesHead head, Object lock) {
@@ -72,7 +74,10 @@ final class HeadView implements SeriesSet {
 
     @Override
     public Set<String> tags() {
-        return locked(() -> Set.copyOf(head.tags()));
+        if (tags == null) {
+            tags = locked(() -> new HashSet<>(head.tags()));
+        }
+        return tags;
     }
 
     private final class NamesView implements Names {
@@ -89,7 +94,7 @@ final class HeadView implements SeriesSet {
 
         @Override
         public RoaringBitmap of(String name) {
-            return of(name, numbers);
+            return locked(() -> names.of(name, numbers));
         }
 
         @Override
@@ -120,9 +125,8 @@ final class HeadView implements SeriesSet {
 
         @Override
         public void forEach(RoaringBitmap some, String after, Visitor visitor) {
-            synchronized (lock) {
-                names.forEach(RoaringBitmap.and(some, numbers), after, visitor);
-            }
+            RoaringBitmap known = RoaringBitmap.and(some, numbers);
+            locked(() -> names.namesOf(known)).forEach(visitor::name);
         }
     }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -246,15 +247,24 @@ final class NamePostings implements Names {
     /** In the order in which they came. */
     @Override
     public void forEach(RoaringBitmap some, String after, Visitor visitor) {
+        namesOf(some).forEach(visitor::name);
+    }
+
+    /** They are decoded as the stream is read, which may be while others are added. */
+    Stream<String> namesOf(RoaringBitmap some) {
+        IntStream.Builder found = IntStream.builder();
         for (int at = 0; at < count; at++) {
             boolean meets =
                     series[at] >= 0
                             ? some.contains(series[at])
                             : RoaringBitmap.intersects(shared[~series[at]], some);
             if (meets) {
-                visitor.name(name(text, end, at));
+                found.add(at);
             }
         }
+        byte[] texts = text;
+        int[] ends = end;
+        return found.build().mapToObj(at -> name(texts, ends, at));
     }
 
     /** Where names are written, in the order of their bytes. */

@@ -22,9 +22,8 @@ import java.util.function.Consumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Answers questions about all series of a database: those about the newest under the index's lock,
- * those about files, which may take long, under none. Nor is the lock held while a regular
- * expression is tried.
+ * Answers questions about all series of a database. Writers need the index's lock, so only lookups
+ * among the newest series hold it: no search, no listing of names, no read of a file.
  */
 final class SeriesCatalog {
     private final Object lock;
@@ -38,31 +37,26 @@ final class SeriesCatalog {
         this.gone = gone;
     }
 
-    private void forEachSet(SeriesPredicate predicate, Consumer<SeriesSet> question) {
-        if (Selection.searches(predicate)) {
-            List<SeriesSet> heads = new ArrayList<>();
-            forEachSet(head -> heads.add(new HeadView(head, lock)), question);
-            heads.forEach(question);
-        } else {
-            forEachSet(question);
-        }
-    }
-
-    private void forEachSet(Consumer<SeriesSet> question) {
-        forEachSet(question::accept, question);
-    }
-
-    private void forEachSet(Consumer<SeriesHead> underLock, Consumer<SeriesSet> ofFile) {
+    /**
+     * @param goesThroughNames whether the question may take long among the newest series too
+     */
+    private void forEachSet(boolean goesThroughNames, Consumer<SeriesSet> question) {
         List<SeriesFile> files = List.of();
+        List<SeriesSet> unlocked = new ArrayList<>();
         try {
             synchronized (lock) {
                 files = pinned();
-                underLock.accept(numbers.newest());
-                if (numbers.leaving() != null) {
-                    underLock.accept(numbers.leaving());
+                for (SeriesSet set : numbers.sets()) {
+                    if (!(set instanceof SeriesHead head)) {
+                        unlocked.add(set);
+                    } else if (goesThroughNames) {
+                        unlocked.add(new HeadView(head, lock));
+                    } else {
+                        question.accept(head);
+                    }
                 }
             }
-            files.forEach(ofFile);
+            unlocked.forEach(question);
         } finally {
             files.forEach(SeriesFile::unpin);
         }
@@ -110,7 +104,7 @@ final class SeriesCatalog {
     RoaringBitmap select(SeriesPredicate predicate) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
-                predicate,
+                Selection.searches(predicate),
                 set ->
                         found.or(
                                 new Selection(set, matches, () -> {})
@@ -127,7 +121,7 @@ final class SeriesCatalog {
     RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
-                predicate,
+                Selection.searches(predicate),
                 set -> {
                     if (RoaringBitmap.intersects(among, set.numbers())) {
                         found.or(new Selection(set, matches, checkpoint).of(predicate, among));
@@ -146,7 +140,7 @@ final class SeriesCatalog {
     /** The tags that some series of one measurement have. */
     SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
         SortedSet<String> tags = new TreeSet<>();
-        forEachSubset(some, subset -> subset.addTagKeysOf(measurement, tags));
+        forEachSubset(some, false, subset -> subset.addTagKeysOf(measurement, tags));
         return tags;
     }
 
@@ -203,6 +197,7 @@ final class SeriesCatalog {
             Page.Wanted<TagValue> wanted) {
         Page.Builder<TagValue> page = new Page.Builder<>(wanted);
         forEachSet(
+                true,
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
                         new SubsetValues(set, some, keys, wanted.after(), page).addAll(measurement);
@@ -212,7 +207,13 @@ final class SeriesCatalog {
     }
 
     private void forEachSubset(RoaringBitmap some, Consumer<SubsetNames> question) {
+        forEachSubset(some, true, question);
+    }
+
+    private void forEachSubset(
+            RoaringBitmap some, boolean goesThroughNames, Consumer<SubsetNames> question) {
         forEachSet(
+                goesThroughNames,
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
                         question.accept(new SubsetNames(set, some));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.TextPattern;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -142,6 +144,19 @@ class ShardAmongManyTest {
                 .isEqualTo(matching(search, newest));
         assertThat(keys).hasSizeGreaterThan(WEEKS * PODS);
         assertThat(index.select(search, week(WEEKS))).isEqualTo(matching(search, week(WEEKS)));
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void seriesAreAddedWhileNamesInMemoryAreListed() {
+        Predicate<String> afterAWrite =
+                name ->
+                        CompletableFuture.supplyAsync(
+                                                () -> index.idOf(SeriesKey.ofCanonical(name + "x")))
+                                        .join()
+                                > 0;
+        assertThat(index.measurements(week(WEEKS - 1), MeasurementRange.ALL, afterAWrite))
+                .containsExactly("m0", "m1");
     }
 
     private long readsOf(Runnable work) {

@@ -6,7 +6,7 @@ import java.lang.management.ThreadMXBean;
 
 /**
  * Whether the work on an answer gets on, so that its caller is sent a sign of life. Work that
- * passes no checkpoint, as a search among names or the loading of an index, gets on while its
+ * passes no checkpoint, as a long listing of names or the loading of an index, gets on while its
  * thread computes, or the thread whose lock it waits for. One that hangs in a read of the disk
  * takes no CPU.
  */

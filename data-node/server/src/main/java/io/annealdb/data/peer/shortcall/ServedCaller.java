@@ -38,7 +38,6 @@ final class ServedCaller {
     private boolean takesSigns;
     private volatile boolean answering;
     private volatile boolean asked; // since the last look
-
     private volatile boolean gone;
     private int looks; // in a row at which it was idle, or answering; for the thread that looks
     private boolean wasAnswering; // as looks

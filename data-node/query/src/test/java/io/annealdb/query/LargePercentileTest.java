@@ -72,7 +72,10 @@ class LargePercentileTest {
     void theFirstScanIsGivenUpAndTheSecondGivesFewRows() {
         int open = CLUSTER.openScans();
         int rows = CLUSTER.rowsScanned();
-        answer("SELECT percentile(f, 95) FROM m", 400_000);
+        try (QueryMemory.Room room =
+                new QueryMemory(1 << 26, 400_000, new SpillFolder(folder, 0)).enter()) {
+            Answer.read(CLUSTER, "SELECT percentile(f, 95) FROM m", Contexts.in(room));
+        }
 
         assertThat(CLUSTER.openScans()).isEqualTo(open);
         assertThat(CLUSTER.rowsScanned() - rows)

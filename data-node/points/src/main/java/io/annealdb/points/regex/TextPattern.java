@@ -1,5 +1,6 @@
 package io.annealdb.points.regex;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
@@ -78,6 +79,21 @@ public final class TextPattern {
             state = next;
         }
         return here.foundAtEnd(state);
+    }
+
+    /** The same of UTF-8. ASCII makes no object once the automaton has the states that it needs. */
+    public boolean find(byte[] in) {
+        Automaton here = automaton;
+        Automaton.State state = here == null ? null : here.start();
+        for (int at = 0; at < in.length && state != null; at++) {
+            state = in[at] < 0 ? null : state.after(in[at]);
+            if (state == Automaton.FOUND) {
+                return true;
+            }
+        }
+        return state == null
+                ? find(new String(in, StandardCharsets.UTF_8))
+                : here.foundAtEnd(state);
     }
 
     @Override

@@ -1,224 +1,147 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.regex.TextPattern;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
-import io.annealdb.query.partial.Values;
-import io.annealdb.query.plan.Arithmetic;
+import io.annealdb.query.plan.ColumnArithmetic;
 import io.annealdb.query.plan.MathFunction;
 import io.annealdb.query.plan.RowExpr;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import io.annealdb.query.plan.SeriesFilter;
+import java.util.BitSet;
 import java.util.function.ToIntFunction;
 
 /**
- * A condition on rows, compiled for one series and one run of columns: no row costs an object where
- * a field is compared with a literal.
+ * A condition on the rows of one run, evaluated a column at a time. The sets of rows that it takes
+ * and gives are shared, and never changed.
  */
-@FunctionalInterface
-interface RowCondition {
-    RowCondition ALWAYS = row -> true;
-    RowCondition NEVER = row -> false;
-
-    boolean test(int row);
+final class RowCondition {
+    private final BitSet none = new BitSet(0);
+    private final SeriesColumns run;
+    private final ToIntFunction<Expr.VarRef> indexOf;
 
     /**
-     * @param place where a reference stands among the columns, -1 if it is a tag
+     * @param indexOf of a reference among the run's columns, -1 if it is a tag
      */
-    static RowCondition of(
-            Expr expr, SeriesKey series, Column[] columns, ToIntFunction<Expr.VarRef> place) {
-        if (expr instanceof Expr.Paren paren) {
-            return of(paren.inner(), series, columns, place);
-        }
-        if (expr instanceof Expr.BooleanLiteral literal) {
-            return literal.value() ? ALWAYS : NEVER;
-        }
-        if (!(expr instanceof Expr.Binary binary)) {
-            return row -> false;
-        }
-        if (binary.operator().logical()) {
-            boolean and = binary.operator() == Operator.AND;
-            RowCondition neutral = and ? ALWAYS : NEVER;
-            RowCondition left = of(binary.left(), series, columns, place);
-            RowCondition right = of(binary.right(), series, columns, place);
-            if (left == neutral || right == neutral) {
-                return left == neutral ? right : left;
-            }
-            return and
-                    ? row -> left.test(row) && right.test(row)
-                    : row -> left.test(row) || right.test(row);
-        }
-        return new Comparisons(series, columns, place).of(binary);
+    RowCondition(SeriesColumns run, ToIntFunction<Expr.VarRef> indexOf) {
+        this.run = run;
+        this.indexOf = indexOf;
     }
 
-    /** Compiles one comparison. */
-    record Comparisons(SeriesKey series, Column[] columns, ToIntFunction<Expr.VarRef> place) {
-        RowCondition of(Expr.Binary binary) {
-            Expr left = unwrapped(binary.left());
-            Expr right = unwrapped(binary.right());
-            Operator operator = binary.operator();
-            if (!(left instanceof Expr.VarRef) && right instanceof Expr.VarRef) {
-                return of(new Expr.Binary(operator.mirrored(), right, left));
-            }
-            if (left instanceof Expr.VarRef a && right instanceof Expr.VarRef b) {
-                if (place.applyAsInt(a) < 0 && place.applyAsInt(b) < 0) {
-                    boolean same = !tag(a).isEmpty() && tag(a).equals(tag(b));
-                    boolean holds =
-                            operator == Operator.EQ ? same : operator == Operator.NEQ && !same;
-                    return holds ? ALWAYS : NEVER;
-                }
-            }
-            RowCondition compiled = of(left, operator, right);
-            boolean ofTag =
-                    left instanceof Expr.VarRef ref
-                            && place.applyAsInt(ref) < 0
-                            && (right instanceof Expr.StringLiteral || right instanceof Expr.Regex);
-            if (ofTag) {
-                return compiled.test(0) ? ALWAYS : NEVER; // the same for all rows
-            }
-            return compiled;
+    /** Those of some rows that meet it. */
+    BitSet meeting(Expr condition, BitSet among) {
+        Expr expr = SeriesFilter.unwrapped(condition);
+        if (among.isEmpty() || !(expr instanceof Expr.Binary binary)) {
+            return expr instanceof Expr.BooleanLiteral truth && truth.value() ? among : none;
         }
-
-        private RowCondition of(Expr left, Operator operator, Expr right) {
-            if (right instanceof Expr.Regex regex) {
-                return matches(left, regex.compiled(), operator);
-            }
-            if (left instanceof Expr.VarRef ref && place.applyAsInt(ref) >= 0) {
-                RowCondition plain = plain(columns[place.applyAsInt(ref)], operator, right);
-                if (plain != null) {
-                    return plain;
-                }
-            }
-            RowValue a = value(left);
-            RowValue b = value(right);
-            return row -> Arithmetic.compare(operator, a.of(row), b.of(row));
-        }
-
-        /** A field against a literal of its own kind; null where it is not that. */
-        private static RowCondition plain(Column column, Operator operator, Expr literal) {
-            if (column.type() == null) {
-                return row -> false;
-            }
-            long[] bits = column.bits();
-            switch (column.type()) {
-                case FLOAT -> {
-                    if (literal instanceof Expr.NumberLiteral
-                            || literal instanceof Expr.IntegerLiteral) {
-                        double than = ((Number) RowExpr.constant(literal)).doubleValue();
-                        return row ->
-                                column.has(row)
-                                        && Arithmetic.compareDoubles(
-                                                operator, Double.longBitsToDouble(bits[row]), than);
-                    }
-                }
-                case INTEGER, UNSIGNED -> {
-                    if (literal instanceof Expr.IntegerLiteral whole) {
-                        long than = whole.value();
-                        return row ->
-                                column.has(row)
-                                        && Arithmetic.holds(
-                                                operator, Long.compare(bits[row], than));
-                    }
-                    if (literal instanceof Expr.NumberLiteral number) {
-                        double than = number.value();
-                        return row ->
-                                column.has(row)
-                                        && Arithmetic.compareDoubles(operator, bits[row], than);
-                    }
-                }
-                case STRING -> {
-                    if (literal instanceof Expr.StringLiteral text) {
-                        byte[] than = text.value().getBytes(StandardCharsets.UTF_8);
-                        boolean equal = operator == Operator.EQ;
-                        if (!equal && operator != Operator.NEQ) {
-                            return row -> false;
-                        }
-                        return row ->
-                                column.has(row)
-                                        && Arrays.equals(column.texts()[(int) bits[row]], than)
-                                                == equal;
-                    }
-                }
-                case BOOLEAN -> {
-                    if (literal instanceof Expr.BooleanLiteral truth) {
-                        boolean equal = operator == Operator.EQ;
-                        if (!equal && operator != Operator.NEQ) {
-                            return row -> false;
-                        }
-                        return row -> column.has(row) && (bits[row] != 0 == truth.value()) == equal;
-                    }
-                }
-            }
-            return null;
-        }
-
-        private RowCondition matches(Expr left, TextPattern pattern, Operator operator) {
-            boolean wanted = operator == Operator.MATCHES;
-            RowValue value = value(left);
-            return row -> value.of(row) instanceof String text && pattern.find(text) == wanted;
-        }
-
-        private RowValue value(Expr expr) {
-            if (expr instanceof Expr.Paren paren) {
-                return value(paren.inner());
-            }
-            if (expr instanceof Expr.VarRef ref) {
-                int at = place.applyAsInt(ref);
-                if (at < 0) {
-                    String tag = tag(ref);
-                    return row -> tag;
-                }
-                Column column = columns[at];
-                return row -> Values.of(column, row);
-            }
-            if (expr instanceof Expr.Call call) {
-                return call(call);
-            }
-            if (expr instanceof Expr.Binary binary && !binary.operator().arithmetic()) {
-                RowCondition condition = RowCondition.of(binary, series, columns, place);
-                return row -> condition.test(row);
-            }
-            if (expr instanceof Expr.Binary binary) {
-                RowValue left = value(binary.left());
-                RowValue right = value(binary.right());
-                return row -> Arithmetic.of(binary.operator(), left.of(row), right.of(row), false);
-            }
-            Object constant = expr instanceof Expr.Regex ? null : RowExpr.amongRows(expr);
-            return row -> constant;
-        }
-
-        private RowValue call(Expr.Call call) {
-            MathFunction function = MathFunction.named(call.name()).orElse(null);
-            if (function == null) {
-                return row -> null; // now(), which no value compares with
-            }
-            List<RowValue> arguments = call.arguments().stream().map(this::value).toList();
-            return row -> {
-                List<Object> values = new ArrayList<>(arguments.size());
-                arguments.forEach(each -> values.add(each.of(row)));
-                return function.of(values);
-            };
-        }
-
-        private String tag(Expr.VarRef ref) {
-            return ref.name().equals("_name") && ref.cast() != DataType.TAG
-                    ? series.measurement()
-                    : series.tag(ref.name());
-        }
-
-        private static Expr unwrapped(Expr expr) {
-            return expr instanceof Expr.Paren paren ? unwrapped(paren.inner()) : expr;
-        }
+        return switch (binary.operator()) {
+            case AND -> meeting(binary.right(), meeting(binary.left(), among));
+            case OR -> meetingEither(binary.left(), binary.right(), among);
+            default ->
+                    comparing(
+                            SeriesFilter.unwrapped(binary.left()),
+                            binary.operator(),
+                            SeriesFilter.unwrapped(binary.right()),
+                            among);
+        };
     }
 
-    /** An operand of a comparison. */
-    @FunctionalInterface
-    interface RowValue {
-        Object of(int row);
+    private BitSet meetingEither(Expr one, Expr other, BitSet among) {
+        BitSet left = meeting(one, among);
+        BitSet right = left.equals(among) ? none : meeting(other, among);
+        if (left.isEmpty() || right.isEmpty()) {
+            return left.isEmpty() ? right : left;
+        }
+        BitSet union = (BitSet) left.clone();
+        union.or(right);
+        return union;
+    }
+
+    private BitSet comparing(Expr left, Operator operator, Expr right, BitSet among) {
+        if (!(left instanceof Expr.VarRef) && right instanceof Expr.VarRef) {
+            return comparing(right, operator.mirrored(), left, among);
+        }
+        if (isTag(left)
+                && (isTag(right)
+                        || right instanceof Expr.StringLiteral
+                        || right instanceof Expr.Regex)) {
+            return tagHolds(tag((Expr.VarRef) left), operator, right) ? among : none;
+        }
+        if (right instanceof Expr.Regex regex) {
+            return ColumnComparison.matching(
+                    values(left), regex.compiled(), operator == Operator.MATCHES, among);
+        }
+        return ColumnComparison.of(values(left), operator, values(right), among);
+    }
+
+    /** Two tags that are both missing are not equal. */
+    private boolean tagHolds(String tag, Operator operator, Expr other) {
+        if (other instanceof Expr.Regex regex) {
+            return regex.compiled().find(tag) == (operator == Operator.MATCHES);
+        }
+        boolean same =
+                other instanceof Expr.StringLiteral text
+                        ? tag.equals(text.value())
+                        : !tag.isEmpty() && tag.equals(tag((Expr.VarRef) other));
+        return operator == (same ? Operator.EQ : Operator.NEQ);
+    }
+
+    /** Of an operand, in all rows. Integers divide into an integer, as in WHERE. */
+    Column values(Expr operand) {
+        Expr expr = SeriesFilter.unwrapped(operand);
+        if (expr instanceof Expr.VarRef ref) {
+            int index = indexOf.applyAsInt(ref);
+            return index < 0
+                    ? ColumnArithmetic.repeated(tag(ref), run.size())
+                    : run.columns()[index];
+        }
+        if (expr instanceof Expr.Call call) {
+            return MathFunction.named(call.name())
+                    .map(
+                            function ->
+                                    ColumnArithmetic.of(
+                                            function,
+                                            Each.map(call.arguments(), this::values),
+                                            run.size()))
+                    .orElse(Column.MISSING); // now(), which no value compares with
+        }
+        if (expr instanceof Expr.Binary binary) {
+            return binary.operator().arithmetic()
+                    ? ColumnArithmetic.of(
+                            binary.operator(),
+                            values(binary.left()),
+                            values(binary.right()),
+                            run.size(),
+                            false)
+                    : truthValues(binary);
+        }
+        return expr instanceof Expr.Regex
+                ? Column.MISSING
+                : ColumnArithmetic.repeated(RowExpr.amongRows(expr), run.size());
+    }
+
+    private Column truthValues(Expr condition) {
+        long[] bits = new long[run.size()];
+        meeting(condition, allRows(run)).stream().forEach(row -> bits[row] = 1);
+        return new Column(FieldType.BOOLEAN, bits, null, null);
+    }
+
+    static BitSet allRows(SeriesColumns run) {
+        BitSet all = new BitSet(run.size());
+        all.set(0, run.size());
+        return all;
+    }
+
+    private boolean isTag(Expr expr) {
+        return expr instanceof Expr.VarRef ref && indexOf.applyAsInt(ref) < 0;
+    }
+
+    private String tag(Expr.VarRef ref) {
+        return ref.name().equals("_name") && ref.cast() != DataType.TAG
+                ? run.series().measurement()
+                : run.series().tag(ref.name());
     }
 }

@@ -7,6 +7,7 @@ import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,19 +96,33 @@ public record RowFilter(
         if (condition == null && (withoutValues || isFull(run, wanted))) {
             return from;
         }
-        RowCondition test =
-                condition == null
-                        ? null
-                        : RowCondition.of(
-                                condition, run.series(), run.columns(), ref -> place(ref, wanted));
-        int[] kept = new int[run.size()];
-        int count = 0;
-        for (int row = 0; row < kept.length; row++) {
-            if ((withoutValues || hasValue(run, wanted, row)) && (test == null || test.test(row))) {
-                kept[count++] = row;
+        BitSet counted = countedRows(run, withoutValues);
+        int count = counted.cardinality();
+        if (count == run.size()) {
+            return from;
+        }
+        int[] kept = new int[count];
+        for (int i = 0, row = -1; i < count; i++) {
+            row = counted.nextSetBit(row + 1);
+            kept[i] = row;
+        }
+        return from.rows(kept, count);
+    }
+
+    /** The offsets of those rows. */
+    BitSet countedRows(SeriesColumns run, boolean withoutValues) {
+        int wanted = run.columns().length - columns.size();
+        BitSet rows = RowCondition.allRows(run);
+        if (!withoutValues && !isFull(run, wanted)) {
+            for (int row = 0; row < run.size(); row++) {
+                if (!hasValue(run, wanted, row)) {
+                    rows.clear(row);
+                }
             }
         }
-        return count == kept.length ? from : from.rows(kept, count);
+        return condition == null
+                ? rows
+                : new RowCondition(run, ref -> place(ref, wanted)).meeting(condition, rows);
     }
 
     private int place(Expr.VarRef ref, int wanted) {

@@ -7,11 +7,12 @@ public final class Arithmetic {
     private Arithmetic() {}
 
     /**
-     * @param floatDivision whether whole numbers divide into a float: so in SELECT, not in WHERE
+     * As in SELECT, where whole numbers divide into a float.
+     *
      * @return null where a side is null or the types do not go together; beside a boolean null is
      *     false
      */
-    public static Object of(Operator operator, Object left, Object right, boolean floatDivision) {
+    public static Object of(Operator operator, Object left, Object right) {
         if (left instanceof Boolean a && (right == null || right instanceof Boolean)) {
             return ofBooleans(operator, a, Boolean.TRUE.equals(right));
         }
@@ -19,7 +20,7 @@ public final class Arithmetic {
             return ofBooleans(operator, false, b);
         }
         if (left instanceof Long a && right instanceof Long b) {
-            return ofLongs(operator, a, b, floatDivision);
+            return ofLongs(operator, a, b);
         }
         if (left instanceof Number a && right instanceof Number b && takesFloats(operator)) {
             return ofFloats(operator, a.doubleValue(), b.doubleValue());
@@ -36,8 +37,8 @@ public final class Arithmetic {
         };
     }
 
-    private static Object ofLongs(Operator operator, long a, long b, boolean floatDivision) {
-        if (operator == Operator.DIV && floatDivision) {
+    private static Object ofLongs(Operator operator, long a, long b) {
+        if (operator == Operator.DIV) {
             return ofFloats(operator, a, b);
         }
         return operator.arithmetic() ? ofIntegers(operator, a, b) : null;
@@ -96,7 +97,7 @@ public final class Arithmetic {
         };
     }
 
-    public static boolean compareDoubles(Operator operator, double a, double b) {
+    private static boolean compareDoubles(Operator operator, double a, double b) {
         return switch (operator) {
             case EQ -> a == b;
             case NEQ -> a != b;

@@ -3,26 +3,48 @@ package io.annealdb.query.plan;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.ast.Operator;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * {@link Arithmetic} and {@link MathFunction} over columns of floats and integers, which stay as
- * they are.
- */
-final class ColumnArithmetic {
+/** {@link Arithmetic} and {@link MathFunction} over columns, which stay as they are. */
+public final class ColumnArithmetic {
     private ColumnArithmetic() {}
 
-    static Column repeated(Number value, int rows) {
-        boolean whole = value instanceof Long;
+    /**
+     * @param value Long, Double, Boolean, String or null
+     */
+    public static Column repeated(Object value, int rows) {
+        if (value == null) {
+            return Column.MISSING;
+        }
         long[] bits = new long[rows];
-        Arrays.fill(
-                bits, whole ? value.longValue() : Double.doubleToRawLongBits(value.doubleValue()));
+        if (value instanceof String text) {
+            return new Column(
+                    FieldType.STRING,
+                    bits,
+                    null,
+                    new byte[][] {text.getBytes(StandardCharsets.UTF_8)});
+        }
+        if (value instanceof Boolean truth) {
+            Arrays.fill(bits, truth ? 1 : 0);
+            return new Column(FieldType.BOOLEAN, bits, null, null);
+        }
+        boolean whole = value instanceof Long;
+        Arrays.fill(bits, whole ? (Long) value : Double.doubleToRawLongBits((Double) value));
         return new Column(whole ? FieldType.INTEGER : FieldType.FLOAT, bits, null, null);
     }
 
-    static Column of(Operator operator, Column left, Column right, int rows) {
-        boolean whole = isWhole(left) && isWhole(right) && operator != Operator.DIV;
+    /**
+     * @param floatDivision whether integers divide into a float: so in SELECT, not in WHERE
+     */
+    public static Column of(
+            Operator operator, Column left, Column right, int rows, boolean floatDivision) {
+        if (!isNumeric(left) || !isNumeric(right)) {
+            return ofBooleans(operator, left, right, rows);
+        }
+        boolean whole =
+                isWhole(left) && isWhole(right) && !(floatDivision && operator == Operator.DIV);
         long[] bits = new long[rows];
         if (!(whole ? operator.arithmetic() : Arithmetic.takesFloats(operator))) {
             return new Column(FieldType.FLOAT, bits, new boolean[rows], null);
@@ -38,9 +60,35 @@ final class ColumnArithmetic {
         return result(whole, bits, left, right);
     }
 
-    static Column of(MathFunction function, List<Column> arguments, int rows) {
+    /** Beside a boolean, a missing value of any type is false. */
+    private static Column ofBooleans(Operator operator, Column left, Column right, int rows) {
+        if (Arithmetic.takesFloats(operator)) {
+            return Column.MISSING;
+        }
+        long[] bits = new long[rows];
+        boolean[] present = new boolean[rows];
+        for (int row = 0; row < rows; row++) {
+            boolean hasLeft = left.has(row);
+            boolean hasRight = right.has(row);
+            present[row] =
+                    (hasLeft || hasRight)
+                            && (!hasLeft || left.type() == FieldType.BOOLEAN)
+                            && (!hasRight || right.type() == FieldType.BOOLEAN);
+            bits[row] =
+                    Arithmetic.ofIntegers(
+                            operator,
+                            hasLeft ? left.bits()[row] : 0,
+                            hasRight ? right.bits()[row] : 0);
+        }
+        return new Column(FieldType.BOOLEAN, bits, present, null);
+    }
+
+    public static Column of(MathFunction function, List<Column> arguments, int rows) {
         Column x = arguments.get(0);
         Column y = arguments.get(arguments.size() - 1);
+        if (!isNumeric(x) || !isNumeric(y)) {
+            return Column.MISSING;
+        }
         boolean whole = isWhole(x) && function.keepsIntegers();
         long[] bits = new long[rows];
         for (int row = 0; row < rows; row++) {
@@ -57,11 +105,16 @@ final class ColumnArithmetic {
         return result(whole, bits, x, y);
     }
 
+    private static boolean isNumeric(Column column) {
+        return column.type() != null && column.type().numeric();
+    }
+
     private static boolean isWhole(Column column) {
         return column.type() != FieldType.FLOAT;
     }
 
-    private static double asFloat(Column column, int row) {
+    /** A value of a numeric column. */
+    public static double asFloat(Column column, int row) {
         long bits = column.bits()[row];
         return isWhole(column) ? bits : Double.longBitsToDouble(bits);
     }

@@ -48,12 +48,12 @@ final class Constants {
             return compared(operator, left, right);
         }
         if (left instanceof Expr.IntegerLiteral a && right instanceof Expr.IntegerLiteral b) {
-            return literal(Arithmetic.of(operator, a.value(), b.value(), true));
+            return literal(Arithmetic.of(operator, a.value(), b.value()));
         }
         if (isNumber(left) && isNumber(right)) {
             double a = ((Number) RowExpr.constant(left)).doubleValue();
             double b = ((Number) RowExpr.constant(right)).doubleValue();
-            return literal(Arithmetic.of(operator, a, b, true));
+            return literal(Arithmetic.of(operator, a, b));
         }
         return left instanceof Expr.StringLiteral a
                         && right instanceof Expr.StringLiteral b

@@ -35,13 +35,13 @@ public sealed interface RowExpr {
     record Binary(Operator operator, RowExpr left, RowExpr right) implements RowExpr {
         @Override
         public Object of(Object[] row) {
-            return Arithmetic.of(operator, left.of(row), right.of(row), true);
+            return Arithmetic.of(operator, left.of(row), right.of(row));
         }
 
         @Override
         public Column of(Column[] columns, int rows) {
             return ColumnArithmetic.of(
-                    operator, left.of(columns, rows), right.of(columns, rows), rows);
+                    operator, left.of(columns, rows), right.of(columns, rows), rows, true);
         }
     }
 
@@ -68,7 +68,7 @@ public sealed interface RowExpr {
 
         @Override
         public Column of(Column[] columns, int rows) {
-            return ColumnArithmetic.repeated((Number) value, rows);
+            return ColumnArithmetic.repeated(value, rows);
         }
     }
 

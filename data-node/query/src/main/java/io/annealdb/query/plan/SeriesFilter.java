@@ -135,7 +135,8 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
         return ref.cast() != null || !ref.name().equals("_name") && isField.test(ref.name());
     }
 
-    static Expr unwrapped(Expr expr) {
+    /** Without the brackets around it. */
+    public static Expr unwrapped(Expr expr) {
         return expr instanceof Expr.Paren paren ? unwrapped(paren.inner()) : expr;
     }
 }

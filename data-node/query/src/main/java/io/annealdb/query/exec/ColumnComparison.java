@@ -1,0 +1,140 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.regex.TextPattern;
+import io.annealdb.query.ast.Operator;
+import io.annealdb.query.plan.Arithmetic;
+import io.annealdb.query.plan.ColumnArithmetic;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * Picks those of some rows in which a comparison holds. It does not where a side has no value, or
+ * the types cannot be compared. Strings and booleans have no order.
+ */
+final class ColumnComparison {
+    private static final byte UNTRIED = 0;
+    private static final byte HOLDS = 1;
+    private static final byte FAILS = 2;
+
+    private ColumnComparison() {}
+
+    static BitSet of(Column left, Operator operator, Column right, BitSet among) {
+        if (!areComparable(left.type(), operator, right.type())) {
+            return new BitSet(0);
+        }
+        long[] words = among.toLongArray();
+        keepPresent(left, words);
+        keepPresent(right, words);
+        if (left.type() == FieldType.STRING) {
+            keepTexts(left, operator == Operator.EQ, right, words);
+        } else if (left.type() == FieldType.FLOAT || right.type() == FieldType.FLOAT) {
+            keepFloats(left, operator, right, words);
+        } else {
+            keepIntegers(left.bits(), operator, right.bits(), words);
+        }
+        return BitSet.valueOf(words);
+    }
+
+    private static boolean areComparable(FieldType left, Operator operator, FieldType right) {
+        return left != null
+                && right != null
+                && (left.numeric() && right.numeric()
+                        || left == right && (operator == Operator.EQ || operator == Operator.NEQ));
+    }
+
+    private static void keepPresent(Column column, long[] words) {
+        boolean[] present = column.present();
+        int rows = present == null ? 0 : Math.min(present.length, words.length * Long.SIZE);
+        for (int row = 0; row < rows; row++) {
+            if (!present[row]) {
+                words[row / Long.SIZE] &= ~(1L << row);
+            }
+        }
+    }
+
+    private static void keepIntegers(long[] left, Operator operator, long[] right, long[] words) {
+        long ifLess = bit(Arithmetic.holds(operator, -1));
+        long ifEqual = bit(Arithmetic.holds(operator, 0));
+        long ifGreater = bit(Arithmetic.holds(operator, 1));
+        for (int word = 0; word < words.length; word++) {
+            long kept = 0;
+            for (long rest = words[word]; rest != 0; rest &= rest - 1) {
+                int row = firstRow(word, rest);
+                kept |=
+                        (left[row] < right[row]
+                                        ? ifLess
+                                        : left[row] > right[row] ? ifGreater : ifEqual)
+                                << row;
+            }
+            words[word] = kept;
+        }
+    }
+
+    private static void keepFloats(Column left, Operator operator, Column right, long[] words) {
+        long ifLess = bit(Arithmetic.holds(operator, -1));
+        long ifEqual = bit(Arithmetic.holds(operator, 0));
+        long ifGreater = bit(Arithmetic.holds(operator, 1));
+        long ifNaN = bit(operator == Operator.NEQ);
+        for (int word = 0; word < words.length; word++) {
+            long kept = 0;
+            for (long rest = words[word]; rest != 0; rest &= rest - 1) {
+                int row = firstRow(word, rest);
+                double a = ColumnArithmetic.asFloat(left, row);
+                double b = ColumnArithmetic.asFloat(right, row);
+                kept |= (a < b ? ifLess : a > b ? ifGreater : a == b ? ifEqual : ifNaN) << row;
+            }
+            words[word] = kept;
+        }
+    }
+
+    private static void keepTexts(Column left, boolean equal, Column right, long[] words) {
+        for (int word = 0; word < words.length; word++) {
+            long kept = 0;
+            for (long rest = words[word]; rest != 0; rest &= rest - 1) {
+                int row = firstRow(word, rest);
+                kept |= bit(Arrays.equals(text(left, row), text(right, row)) == equal) << row;
+            }
+            words[word] = kept;
+        }
+    }
+
+    /** A string that several rows of a block share is tried once. */
+    static BitSet matching(Column column, TextPattern pattern, boolean wanted, BitSet among) {
+        BitSet kept = new BitSet(among.length());
+        if (column.type() != FieldType.STRING) {
+            return kept;
+        }
+        // A few rows may come with the strings of a whole cache.
+        byte[] outcomes = new byte[Math.min(column.texts().length, column.bits().length)];
+        for (int row = among.nextSetBit(0); row >= 0; row = among.nextSetBit(row + 1)) {
+            if (column.has(row)) {
+                int index = (int) column.bits()[row];
+                byte outcome = index < outcomes.length ? outcomes[index] : UNTRIED;
+                if (outcome == UNTRIED) {
+                    outcome = pattern.find(text(column, row)) == wanted ? HOLDS : FAILS;
+                }
+                if (index < outcomes.length) {
+                    outcomes[index] = outcome;
+                }
+                if (outcome == HOLDS) {
+                    kept.set(row);
+                }
+            }
+        }
+        return kept;
+    }
+
+    private static int firstRow(int word, long bits) {
+        return word * Long.SIZE + Long.numberOfTrailingZeros(bits);
+    }
+
+    private static long bit(boolean set) {
+        return set ? 1 : 0;
+    }
+
+    private static byte[] text(Column column, int row) {
+        return column.texts()[(int) column.bits()[row]];
+    }
+}

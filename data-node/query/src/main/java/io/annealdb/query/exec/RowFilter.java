@@ -1,14 +1,15 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,8 +46,10 @@ public record RowFilter(
             Map<String, FieldType> types,
             Set<String> mixed,
             List<FieldRange> ranges) {
-        Set<Expr.VarRef> fields = new LinkedHashSet<>();
-        addFields(condition, types.keySet(), fields);
+        List<Expr.VarRef> fields =
+                Each.filter(
+                        Exprs.references(condition),
+                        ref -> SeriesFilter.isFieldOf(ref, types.keySet()));
         List<ColumnReader.Wanted> columns = new ArrayList<>();
         for (Expr.VarRef ref : fields) {
             boolean cast = ref.cast() != null && ref.cast() != DataType.ANY_FIELD;
@@ -56,20 +59,7 @@ public record RowFilter(
                             cast ? FieldType.valueOf(ref.cast().name()) : types.get(ref.name()),
                             !cast && mixed.contains(ref.name())));
         }
-        return new RowFilter(condition, List.copyOf(fields), columns, ranges);
-    }
-
-    private static void addFields(Expr expr, Set<String> names, Set<Expr.VarRef> fields) {
-        if (expr instanceof Expr.Paren paren) {
-            addFields(paren.inner(), names, fields);
-        } else if (expr instanceof Expr.Binary binary) {
-            addFields(binary.left(), names, fields);
-            addFields(binary.right(), names, fields);
-        } else if (expr instanceof Expr.Call call) {
-            call.arguments().forEach(argument -> addFields(argument, names, fields));
-        } else if (expr instanceof Expr.VarRef ref && SeriesFilter.isFieldOf(ref, names)) {
-            fields.add(ref);
-        }
+        return new RowFilter(condition, fields, columns, ranges);
     }
 
     public boolean hasCondition() {

@@ -5,6 +5,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.ast.SelectStatement;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -122,15 +123,10 @@ public record BoundSelect(
     }
 
     private static void gatherOpen(Expr expr, Set<String> names) {
-        if (expr instanceof Expr.VarRef ref && leavesTypeOpen(ref)) {
-            names.add(ref.name());
-        } else if (expr instanceof Expr.Paren paren) {
-            gatherOpen(paren.inner(), names);
-        } else if (expr instanceof Expr.Binary binary) {
-            gatherOpen(binary.left(), names);
-            gatherOpen(binary.right(), names);
-        } else if (expr instanceof Expr.Call call) {
-            call.arguments().forEach(argument -> gatherOpen(argument, names));
+        for (Expr.VarRef ref : Exprs.references(expr)) {
+            if (leavesTypeOpen(ref)) {
+                names.add(ref.name());
+            }
         }
     }
 
@@ -186,8 +182,15 @@ public record BoundSelect(
      * @param bounded whether the answer begins with the range, not with the first value
      */
     public BoundSelect within(long min, long max, boolean bounded) {
+        return with(select.within(min, max, bounded));
+    }
+
+    /**
+     * @param fewerRows the same statement, but for its times, condition and limit
+     */
+    public BoundSelect with(CompiledSelect fewerRows) {
         return new BoundSelect(
-                select.within(min, max, bounded),
+                fewerRows,
                 columnNames,
                 pointTags,
                 namesAround,
@@ -245,22 +248,12 @@ public record BoundSelect(
     }
 
     private static Expr typed(Expr expr, Schema schema) {
-        if (expr instanceof Expr.VarRef ref) {
-            return new Expr.VarRef(ref.name(), type(ref, schema));
-        }
-        if (expr instanceof Expr.Paren paren) {
-            return new Expr.Paren(typed(paren.inner(), schema));
-        }
-        if (expr instanceof Expr.Binary binary) {
-            return new Expr.Binary(
-                    binary.operator(), typed(binary.left(), schema), typed(binary.right(), schema));
-        }
-        if (expr instanceof Expr.Call call) {
-            List<Expr> arguments = new ArrayList<>(call.arguments());
-            arguments.replaceAll(argument -> typed(argument, schema));
-            return new Expr.Call(call.name(), arguments);
-        }
-        return expr;
+        return Exprs.rewrite(
+                expr,
+                term ->
+                        term instanceof Expr.VarRef ref
+                                ? new Expr.VarRef(ref.name(), type(ref, schema))
+                                : term);
     }
 
     /** The type a reference is read as; null if no source knows the name. */

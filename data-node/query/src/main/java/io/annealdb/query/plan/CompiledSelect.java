@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import com.google.common.math.LongMath;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.ast.SelectStatement;
@@ -74,6 +75,40 @@ public record CompiledSelect(
                 lookback,
                 earliest,
                 latest);
+    }
+
+    /** The same with another condition and LIMIT. */
+    CompiledSelect narrowed(Expr newCondition, long newLimit) {
+        return new CompiledSelect(
+                fields,
+                into,
+                timeName,
+                newCondition,
+                lowerBound,
+                minTime,
+                maxTime,
+                buckets,
+                dimensions,
+                fill,
+                ascending,
+                newLimit,
+                rowOffset,
+                seriesLimit,
+                seriesOffset,
+                aggregates,
+                lookback,
+                earliest,
+                latest);
+    }
+
+    /** Whether it has SLIMIT or SOFFSET. */
+    public boolean slicesSeries() {
+        return seriesLimit > 0 || seriesOffset > 0;
+    }
+
+    /** LIMIT and OFFSET together; {@link Long#MAX_VALUE} without a limit. */
+    public long rowsNeeded() {
+        return limit == 0 ? Long.MAX_VALUE : LongMath.saturatedAdd(limit, rowOffset);
     }
 
     /** The times to read. */

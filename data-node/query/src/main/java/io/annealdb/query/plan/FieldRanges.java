@@ -2,7 +2,6 @@ package io.annealdb.query.plan;
 
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
-import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import java.util.ArrayList;
@@ -75,8 +74,8 @@ public final class FieldRanges {
 
     private boolean isNumber(Expr.VarRef ref) {
         FieldType type = fields.get(ref.name());
-        return (ref.cast() == null || ref.cast() == DataType.ANY_FIELD)
-                && type != null
-                && type.numeric();
+        return type != null
+                && type.numeric()
+                && (BoundSelect.leavesTypeOpen(ref) || ref.cast() == InfluxTypes.of(type));
     }
 }

@@ -94,6 +94,21 @@ public final class MeasurementRead {
         this.budget = of.budget;
     }
 
+    /**
+     * The same under another condition; no columns are wanted of them yet.
+     *
+     * @param reads of one part of a plan
+     */
+    public static List<MeasurementRead> under(List<MeasurementRead> reads, CompiledSelect select) {
+        if (reads.isEmpty()) {
+            return reads;
+        }
+        MeasurementRead first = reads.get(0);
+        MeasurementRead narrowed =
+                new MeasurementRead(first.found, first.fieldsOfStatement, select, first.budget);
+        return Each.map(reads, read -> narrowed.ofOther(read.found));
+    }
+
     /** Of another measurement of the same statement; no columns are wanted of it yet. */
     public MeasurementRead ofOther(FoundMeasurement other) {
         return new MeasurementRead(this, other, Set.of(other.name()));

@@ -29,7 +29,7 @@ final class BucketLimit {
     private BucketLimit(CompiledSelect select) {
         this.select = select;
         this.buckets = select.buckets();
-        this.wanted = RawRows.lookedAt(select);
+        this.wanted = select.rowsNeeded();
     }
 
     /** Whether a statement has a LIMIT that may leave out some of its time. */
@@ -42,7 +42,7 @@ final class BucketLimit {
         boolean countsBuckets =
                 select.interval() > 0 && !(select.fill() instanceof Fill.None) && !looksAhead;
         return countsBuckets
-                && RawRows.lookedAt(select) <= BUCKETS_MAX
+                && select.rowsNeeded() <= BUCKETS_MAX
                 && select.lookback() <= 0
                 && select.earliest() == Times.MIN // not within another statement
                 && select.latest() == Times.MAX

@@ -34,12 +34,6 @@ final class RawRows implements Iterator<Object[]>, ComputedRows.Source {
         }
     }
 
-    /** How many rows of a series may be looked at. */
-    static long lookedAt(CompiledSelect select) {
-        boolean all = select.limit() == 0 || select.limit() > Long.MAX_VALUE - select.rowOffset();
-        return all ? Long.MAX_VALUE : select.limit() + select.rowOffset();
-    }
-
     /** How many more rows LIMIT allows. */
     long left() {
         return rowsMax - given;

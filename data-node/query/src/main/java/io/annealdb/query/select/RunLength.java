@@ -21,6 +21,6 @@ final class RunLength {
     static int of(BoundSelect bound) {
         int width =
                 Math.max(1 + bound.outputs().size(), bound.calls().size() + bound.columns().size());
-        return (int) Math.min(of(width), Math.max(LIMITED_MIN, RawRows.lookedAt(bound.select())));
+        return (int) Math.min(of(width), Math.max(LIMITED_MIN, bound.select().rowsNeeded()));
     }
 }

@@ -6,6 +6,7 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.SeriesBound;
@@ -40,6 +41,11 @@ record SelectPlan(
         Part {
             reads = List.copyOf(reads);
         }
+
+        /** As {@link BoundSelect#with}. */
+        Part with(CompiledSelect fewerRows) {
+            return new Part(bound.with(fewerRows), schema, MeasurementRead.under(reads, fewerRows));
+        }
     }
 
     SelectPlan {
@@ -72,7 +78,22 @@ record SelectPlan(
                 left.add(new Part(part.bound(), part.schema(), reads));
             }
         }
-        return new SelectPlan(left, subqueries, shards, readsTarget);
+        return with(left);
+    }
+
+    SelectPlan with(List<Part> others) {
+        return new SelectPlan(others, subqueries, shards, readsTarget);
+    }
+
+    /**
+     * Fits its subqueries, and theirs, to what is needed of them; once, before it is run.
+     *
+     * @param around as in {@link #runWithin}
+     */
+    void prepareSubqueries(List<String> around) {
+        for (SubquerySource subquery : subqueries) {
+            subquery.prepareFor(parts.get(0), distinguishingTags(bound().groupedAlsoBy(around)));
+        }
     }
 
     /** Whether it may ask shards for several things, one after the other. */
@@ -113,9 +134,7 @@ record SelectPlan(
     private SelectResult run(
             List<String> around, boolean within, QueryContext context, Runnable release) {
         BoundSelect grouped = bound().groupedAlsoBy(around);
-        for (SubquerySource subquery : subqueries) {
-            subquery.groupAlsoBy(distinguishingTags(grouped));
-        }
+
         List<SelectResult> runs = new ArrayList<>();
         for (Part part : parts) {
             BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);

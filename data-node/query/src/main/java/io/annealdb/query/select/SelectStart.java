@@ -139,7 +139,7 @@ public final class SelectStart {
         target = statement.into() == null ? "" : statement.into().name();
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
-        SelectPlan plan = plan(statement, select, false);
+        SelectPlan plan = plan(statement, select);
         run = plan.run(context, this::release);
         if ((withOthers || plan.hasSeveralReads())
                 && Iterables.any(opened, OpenShards::anyElsewhere)) {
@@ -158,7 +158,7 @@ public final class SelectStart {
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
         try {
-            SelectPlan plan = plan(statement, select, false);
+            SelectPlan plan = plan(statement, select);
             confirm();
             return PlanText.of(plan);
         } finally {
@@ -180,6 +180,12 @@ public final class SelectStart {
         reads.close();
         opened.forEach(OpenShards::close);
         opened.clear();
+    }
+
+    private SelectPlan plan(SelectStatement statement, CompiledSelect select) {
+        SelectPlan plan = plan(statement, select, false);
+        plan.prepareSubqueries(List.of());
+        return plan;
     }
 
     /**

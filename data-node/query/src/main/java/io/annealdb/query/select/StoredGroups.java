@@ -50,7 +50,7 @@ final class StoredGroups {
                         .filter(ColumnRef::field)
                         .map(ColumnRef::type)
                         .toArray(FieldType[]::new);
-        this.rowsMax = RawRows.lookedAt(bound.select());
+        this.rowsMax = bound.select().rowsNeeded();
         this.context = context;
     }
 

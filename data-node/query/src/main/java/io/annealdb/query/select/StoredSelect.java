@@ -64,7 +64,7 @@ final class StoredSelect extends SelectRun {
         List<ColumnRef> fields = Each.filter(bound.columns(), ColumnRef::field);
         List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
         List<String> tags = Each.map(Each.filter(bound.columns(), ColumnRef::tag), ColumnRef::name);
-        this.rowsMax = RawRows.lookedAt(bound.select());
+        this.rowsMax = bound.select().rowsNeeded();
         List<MeasurementRead> shown =
                 Each.filter(
                         MeasurementRead.each(reads, read -> read.showing(wanted, tags), context),

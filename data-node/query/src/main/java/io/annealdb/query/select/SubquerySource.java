@@ -13,11 +13,12 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.ColumnArithmetic;
+import io.annealdb.query.plan.Pushdown;
 import io.annealdb.query.plan.SubqueryColumns;
 import io.annealdb.query.rows.BufferedAnswer;
 import io.annealdb.query.rows.FoundMeasurement;
 import io.annealdb.query.rows.PickedRuns;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -32,9 +33,10 @@ import java.util.function.Predicate;
  * on the way; one that asks for its series first has its rows buffered.
  */
 final class SubquerySource implements SeriesSource {
-    private final SelectPlan plan;
+
     private final Map<String, List<FieldType>> outputTypes;
     private final QueryContext context;
+    private SelectPlan plan;
     private List<String> around = List.of();
     private BufferedAnswer kept;
 
@@ -49,11 +51,23 @@ final class SubquerySource implements SeriesSource {
     }
 
     /**
-     * Takes in what the statement around it groups by, and the tags by which its top() and bottom()
-     * tell points apart. Before anything is read.
+     * Fits it to the statement around it, before anything is read.
+     *
+     * @param tags that this groups by, and by which its top() and bottom() tell points apart
      */
-    void groupAlsoBy(List<String> tags) {
+    void prepareFor(SelectPlan.Part outer, List<String> tags) {
         around = List.copyOf(tags);
+        plan = plan.with(Each.map(plan.parts(), part -> narrowed(part, outer)));
+        plan.prepareSubqueries(around);
+    }
+
+    private SelectPlan.Part narrowed(SelectPlan.Part part, SelectPlan.Part outer) {
+        return part.with(
+                Pushdown.of(
+                        outer.bound().select(),
+                        outer.schema().fields(),
+                        part.bound().groupedAlsoBy(around),
+                        part.schema()));
     }
 
     /** As {@link SelectPlan#expectReads}; not where series are counted before anything is read. */
@@ -172,16 +186,10 @@ final class SubquerySource implements SeriesSource {
         for (int i = 0; i < places.length; i++) {
             columns[i] =
                     places[i] < 0
-                            ? repeated(run.series().tag(fields.get(i)), run.size())
+                            ? ColumnArithmetic.repeated(run.series().tag(fields.get(i)), run.size())
                             : run.columns()[places[i]];
         }
         return new SeriesColumns(run.series(), run.times(), columns);
-    }
-
-    /** A tag as a column. */
-    private static Column repeated(String tag, int rows) {
-        byte[][] texts = {tag.getBytes(StandardCharsets.UTF_8)};
-        return new Column(FieldType.STRING, new long[rows], null, texts);
     }
 
     private Iterator<SeriesColumns> computed(SelectPlan some) {

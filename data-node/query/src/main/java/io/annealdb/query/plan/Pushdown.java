@@ -1,0 +1,139 @@
+package io.annealdb.query.plan;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.FieldType;
+import io.annealdb.query.ast.DataType;
+import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
+import io.annealdb.query.ast.Operator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gives a subquery the condition and the LIMIT of the statement around it, as far as that changes
+ * no answer. The statement still applies both, so the subquery may keep more rows than it needs.
+ */
+public final class Pushdown {
+    private final Map<String, FieldType> outerFields;
+    private final BoundSelect inner;
+    private final Map<String, Expr> formulas;
+
+    private Pushdown(
+            Map<String, FieldType> outerFields, BoundSelect inner, Map<String, Expr> formulas) {
+        this.outerFields = outerFields;
+        this.inner = inner;
+        this.formulas = formulas;
+    }
+
+    /**
+     * The subquery with fewer rows.
+     *
+     * @param outerFields the columns of all sources of the outer statement, each in the first type
+     *     that any has
+     * @param inner grouped by the tags of the outer statement too
+     * @param schema with which that was bound
+     */
+    public static CompiledSelect of(
+            CompiledSelect outer,
+            Map<String, FieldType> outerFields,
+            BoundSelect inner,
+            Schema schema) {
+        CompiledSelect select = inner.select();
+        if (select.slicesSeries()) {
+            return select;
+        }
+        Expr condition = select.condition();
+        if (outer.condition() != null) {
+            // SLIMIT also counts the series of which no row meets the condition.
+            Map<String, Expr> formulas =
+                    outer.slicesSeries() ? Map.of() : Formulas.of(inner, schema);
+            condition =
+                    both(
+                            condition,
+                            new Pushdown(outerFields, inner, formulas).implied(outer.condition()));
+        }
+        boolean takesLimit =
+                !outer.aggregates()
+                        && !select.aggregates()
+                        && outer.rowsNeeded()
+                                < (select.limit() == 0 ? Long.MAX_VALUE : select.limit())
+                        && SeriesFilter.of(outer.condition(), outerFields::containsKey).exact();
+        return select.narrowed(condition, takesLimit ? outer.rowsNeeded() : select.limit());
+    }
+
+    /** Null stands for a condition that is always met, as in {@link CompiledSelect}. */
+    private static Expr both(Expr one, Expr other) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return new Expr.Binary(Operator.AND, one, other);
+    }
+
+    /**
+     * A condition that the subquery's sources meet wherever its rows meet an outer one; or null.
+     */
+    private Expr implied(Expr condition) {
+        if (!(SeriesFilter.unwrapped(condition) instanceof Expr.Binary binary)) {
+            return null;
+        }
+        if (!binary.operator().logical()) {
+            return comparison(binary);
+        }
+        Expr left = implied(binary.left());
+        Expr right = implied(binary.right());
+        if (binary.operator() == Operator.AND) {
+            return both(left, right);
+        }
+        return left == null || right == null ? null : new Expr.Binary(Operator.OR, left, right);
+    }
+
+    private Expr comparison(Expr.Binary outer) {
+        if (Iterables.any(Exprs.references(outer), ref -> formula(ref).isEmpty())) {
+            return null;
+        }
+        Expr left = substituted(outer.left());
+        Expr right = substituted(outer.right());
+        boolean meansTheSame =
+                Formulas.isNumeric(left) && Formulas.isNumeric(right)
+                        || left instanceof Expr.VarRef
+                                && (right instanceof Expr.StringLiteral
+                                        || right instanceof Expr.Regex
+                                        || right instanceof Expr.BooleanLiteral);
+        return meansTheSame ? new Expr.Binary(outer.operator(), left, right) : null;
+    }
+
+    private Expr substituted(Expr operand) {
+        return Exprs.rewrite(
+                SeriesFilter.unwrapped(operand),
+                term -> term instanceof Expr.VarRef ref ? formula(ref).orElseThrow() : term);
+    }
+
+    /** A condition reads {@code _name} as the measurement, whatever its cast. */
+    private Optional<Expr> formula(Expr.VarRef outer) {
+        return (SeriesFilter.isFieldOf(outer, outerFields.keySet())
+                        ? column(outer)
+                        : tag(outer.name()))
+                .filter(
+                        formula ->
+                                !(formula instanceof Expr.VarRef ref
+                                        && ref.name().equals("_name")));
+    }
+
+    /** Only of one that is read in its own type. */
+    private Optional<Expr> column(Expr.VarRef outer) {
+        Expr formula = formulas.get(outer.name());
+        boolean asItIs =
+                formula != null
+                        && outer.cast() == null
+                        && inner.outputTypes().get(inner.namesAround().indexOf(outer.name()))
+                                == outerFields.get(outer.name());
+        return asItIs ? Optional.of(formula) : Optional.empty();
+    }
+
+    /** The series of a subquery have no other tags than those of its groups. */
+    private Optional<Expr> tag(String name) {
+        return inner.dimensions().contains(name)
+                ? Optional.of(new Expr.VarRef(name, DataType.TAG))
+                : Optional.empty();
+    }
+}

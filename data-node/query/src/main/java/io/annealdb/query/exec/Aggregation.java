@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
@@ -12,6 +13,7 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,13 +23,15 @@ import java.util.function.Predicate;
  * @param tags that groups are told apart by, sorted
  * @param beside the columns that are shown of the points that a selector picks
  * @param filter which rows count
+ * @param subquery whose columns the calls and the filter read; empty if they read stored fields
  */
 public record Aggregation(
         List<String> tags,
         List<Aggregate> calls,
         ReadTimes times,
         List<ColumnRef> beside,
-        RowFilter filter) {
+        RowFilter filter,
+        Optional<Projection> subquery) {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
@@ -44,12 +48,33 @@ public record Aggregation(
 
     /** Of all rows, and with nothing beside the calls. */
     public Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
-        this(tags, calls, times, List.of(), RowFilter.NONE);
+        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty());
     }
 
     /** The same as a shard computes it, where no rows are looked at by whoever merges. */
     public Aggregation with(List<ColumnRef> columns, RowFilter rows) {
-        return new Aggregation(tags, calls, times, columns, rows);
+        return new Aggregation(tags, calls, times, columns, rows, subquery);
+    }
+
+    /** The same of the rows of a subquery. */
+    public Aggregation over(Projection rows) {
+        return new Aggregation(tags, calls, times, beside, filter, Optional.of(rows));
+    }
+
+    /** Whether it takes a look at a stored row to know if it counts. */
+    boolean filtersRows() {
+        return filter.hasCondition() || subquery.isPresent();
+    }
+
+    /** What the stored fields of all rows that count keep to. */
+    List<FieldRange> ranges() {
+        return subquery.map(Projection::filter).orElse(filter).ranges();
+    }
+
+    /** Whether the last digits of a result depend on the order of rows. */
+    public boolean roundsByOrder() {
+        return Iterables.any(
+                calls, call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
     }
 
     /** Whether the states of all calls are of fixed size, with one result a bucket. */
@@ -62,7 +87,7 @@ public record Aggregation(
      * which is not worth it beside a call that needs most rows anyway.
      */
     boolean takesSummaries() {
-        return !filter.hasCondition()
+        return !filtersRows()
                 && (portable()
                         || hasOnly(
                                 call ->
@@ -73,7 +98,7 @@ public record Aggregation(
 
     /** Whether nodes of all releases compute it. */
     public boolean isBasic() {
-        return beside.isEmpty() && !filter.hasCondition() && portable();
+        return beside.isEmpty() && !filtersRows() && portable();
     }
 
     /** Which of the rows that count of a series decides all calls, if it has a value for each. */
@@ -125,6 +150,7 @@ public record Aggregation(
     /** Whether it can be computed where the rows lie. */
     public boolean canBeSent() {
         return filter.canBeSent()
+                && subquery.map(Projection::canBeSent).orElse(true)
                 && (beside.isEmpty() && hasOnly(this::isSent) || picksFewPoints());
     }
 
@@ -189,12 +215,14 @@ public record Aggregation(
 
     /** The first time that counts, ns, included. */
     public long firstTime() {
-        return times.minTime(times.lookback());
+        long first = times.minTime(times.lookback());
+        return subquery.isEmpty() ? first : Math.max(first, subquery.get().minTime());
     }
 
     /** The last time that counts, ns, included. */
     public long lastTime() {
-        return times.maxTime(times.lookback());
+        long last = times.maxTime(times.lookback());
+        return subquery.isEmpty() ? last : Math.min(last, subquery.get().maxTime());
     }
 
     /** The fields to scan, each once. */
@@ -212,10 +240,13 @@ public record Aggregation(
             }
         }
         wanted.addAll(filter.columns());
-        return new ColumnReader(wanted);
+        return subquery.isEmpty() ? new ColumnReader(wanted) : subquery.get().reader(wanted);
     }
 
     PickedRow pickedRow() {
+        if (subquery.isPresent()) {
+            return new PickedRow(beside, calls.size(), "");
+        }
         return beside.isEmpty() ? PickedRow.NONE : new PickedRow(beside, calls.size(), null);
     }
 

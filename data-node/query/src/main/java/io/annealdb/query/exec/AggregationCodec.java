@@ -13,13 +13,15 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An {@link Aggregation} as bytes. One that is not basic has a second part, which a node of an
- * earlier release rejects as malformed: so it never answers without the filter.
+ * earlier release rejects as malformed: so it never answers without the filter, or without the
+ * subquery of the third part.
  *
  * <pre>
- *   tags, calls, times [ parameter and tags of each call, columns beside, filter ]
+ *   tags, calls, times [ parameter and tags of each call, columns beside, filter [ subquery ] ]
  * </pre>
  */
 final class AggregationCodec {
@@ -51,8 +53,18 @@ final class AggregationCodec {
             }
             FilterCodec.list(what.beside(), out, column -> write(column, out));
             FilterCodec.write(what.filter(), out);
+            what.subquery().ifPresent(subquery -> write(subquery, out));
         }
         return out.toBytes();
+    }
+
+    private static void write(Projection subquery, ByteWriter out) {
+        FilterCodec.list(subquery.names(), out, out::writeText);
+        FilterCodec.list(subquery.formulas(), out, formula -> ConditionCodec.encode(formula, out));
+        FilterCodec.list(subquery.inputs(), out, input -> FilterCodec.write(input, out));
+        FilterCodec.write(subquery.filter(), out);
+        out.writeLong(subquery.minTime());
+        out.writeLong(subquery.maxTime());
     }
 
     private static void write(ColumnRef column, ByteWriter out) {
@@ -122,7 +134,18 @@ final class AggregationCodec {
                 calls,
                 basic.times(),
                 FilterCodec.list(in, () -> column(in)),
-                FilterCodec.filter(in));
+                FilterCodec.filter(in),
+                in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty());
+    }
+
+    private static Projection projection(ByteReader in) {
+        return new Projection(
+                FilterCodec.list(in, in::readText),
+                FilterCodec.list(in, () -> ConditionCodec.decode(in)),
+                FilterCodec.list(in, () -> FilterCodec.wanted(in)),
+                FilterCodec.filter(in),
+                in.readLong(),
+                in.readLong());
     }
 
     private static ColumnRef column(ByteReader in) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Turns the columns of a scan into the columns that are wanted, each in the type it is wanted in:
@@ -42,6 +43,7 @@ public final class ColumnReader {
     private final List<Wanted> wanted;
     private final List<String> scanned;
     private final int[] places; // in the scan, one a column wanted; -1 for none
+    private final UnaryOperator<SeriesColumns> projection;
 
     /**
      * @param readable whether the measurement may have values in the type wanted. What has none is
@@ -60,6 +62,20 @@ public final class ColumnReader {
         fields.forEach(name -> placeOf.putIfAbsent(name, placeOf.size()));
         this.scanned = List.copyOf(placeOf.keySet());
         this.places = Each.toInts(wanted, w -> placeOf.getOrDefault(w.name(), -1));
+        this.projection = UnaryOperator.identity();
+    }
+
+    private ColumnReader(
+            ColumnReader of, List<String> scanned, UnaryOperator<SeriesColumns> projection) {
+        this.wanted = of.wanted;
+        this.places = of.places;
+        this.scanned = scanned;
+        this.projection = projection;
+    }
+
+    /** The same where its fields are computed from a scan of others; it reads no summaries. */
+    ColumnReader after(List<String> stored, UnaryOperator<SeriesColumns> compute) {
+        return new ColumnReader(this, stored, compute);
     }
 
     List<Wanted> wanted() {
@@ -81,7 +97,8 @@ public final class ColumnReader {
         return run.columns()[places[number]];
     }
 
-    public SeriesColumns read(SeriesColumns scan) {
+    public SeriesColumns read(SeriesColumns run) {
+        SeriesColumns scan = projection.apply(run);
         Column[] columns = new Column[places.length];
         for (int i = 0; i < columns.length; i++) {
             columns[i] =

@@ -113,7 +113,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public void take(SeriesColumns run) {
         SeriesColumns columns = reader().read(run);
         SeriesColumns counted =
-                what.filter().hasCondition() ? what.filter().counted(columns, false) : columns;
+                what.filtersRows() ? what.filter().counted(columns, false) : columns;
         if (counted.size() > 0) {
             add(counted);
         }
@@ -121,7 +121,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public Edge edge() {
-        return what.filter().hasCondition() ? Edge.NONE : what.edge();
+        return what.filtersRows() ? Edge.NONE : what.edge();
     }
 
     @Override

@@ -433,7 +433,7 @@ public sealed interface Question<A> {
                     what.lastTime(),
                     ascending,
                     Long.MAX_VALUE,
-                    what.filter().ranges(),
+                    what.ranges(),
                     Optional.empty(),
                     filter,
                     progress);

@@ -85,7 +85,7 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
     }
 
     private static long decoding(Aggregation what, int fields, ScanEstimate shard) {
-        if (what.edge() == RowSink.Edge.LAST && !what.filter().hasCondition()) {
+        if (what.edge() == RowSink.Edge.LAST && !what.filtersRows()) {
             return 0;
         }
         long byStatistics = 2 * shard.series() + shard.blocks() / STATISTICS_A_BLOCK;

@@ -56,7 +56,7 @@ final class TotalsScan {
         boolean earliest = edge == RowSink.Edge.FIRST;
         EdgeFilter filter = new EdgeFilter(what);
         ShardContent.Scan all =
-                what.filter().hasCondition()
+                what.filtersRows()
                         ? question.scan(
                                 earliest,
                                 Optional.of(new ShardContent.Filter(filter, 1, Optional.empty())))
@@ -65,7 +65,7 @@ final class TotalsScan {
     }
 
     private GroupTotals total(ShardContent.Part part) {
-        if (what.filter().hasCondition()) {
+        if (what.filtersRows()) {
             return question.of(part.rows(), holding);
         }
         GroupTotals totals = new GroupTotals(what, holding);

@@ -12,6 +12,7 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.NamedMeasurements;
@@ -283,6 +284,11 @@ public final class MeasurementRead {
         return series(names);
     }
 
+    /** The same in any measurement. */
+    public SeriesPredicate seriesOfCondition() {
+        return filter.series();
+    }
+
     /** The same of a group, and perhaps of others that have tags where it has none. */
     SeriesPredicate series(GroupKey group) {
         return withTags(series(Set.of(group.measurement())), group);
@@ -370,6 +376,15 @@ public final class MeasurementRead {
     /** Which rows count, once it is known which columns are wanted. */
     public RowFilter rowFilter() {
         return rows;
+    }
+
+    /** The names that the condition takes for tags. */
+    public List<String> tagsOfCondition() {
+        return Each.map(
+                Each.filter(
+                        Exprs.references(select.condition()),
+                        ref -> !SeriesFilter.isFieldOf(ref, fieldsOfStatement.keySet())),
+                Expr.VarRef::name);
     }
 
     /** Whether the measurement has any of the columns wanted. */

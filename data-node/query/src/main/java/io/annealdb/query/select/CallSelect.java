@@ -118,6 +118,8 @@ final class CallSelect extends SelectRun {
             ShardSequence sequence = ShardSequence.of(what, read, reads, nothing);
             if (isComputedThere(read, what)) {
                 asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
+            } else if (read.ofSubquery()) {
+                inlined(read, what).ifPresent(subquery -> subquery.expect(reads, nothing));
             } else {
                 fetch.expect(List.of(read.from(sequence.sources())), Long.MAX_VALUE);
             }
@@ -386,9 +388,20 @@ final class CallSelect extends SelectRun {
                         listed == null ? read.series() : listed.among(read.series());
                 asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
             } else {
-                addRows(read, sequence, out);
+                inlined(read, what)
+                        .ifPresentOrElse(
+                                subquery -> subquery.merge(reads, out),
+                                () -> addRows(read, sequence, out));
             }
         }
+    }
+
+    private Optional<InlinedSubquery> inlined(MeasurementRead read, Aggregation what) {
+        if (!read.ofSubquery() || limitsSeries() || readsTotalsAndValues(bound)) {
+            return Optional.empty(); // a subquery is run anyway then, for its series or its values
+        }
+        boolean addsSources = what.roundsByOrder() && withValues().size() > 1;
+        return addsSources ? Optional.empty() : InlinedSubquery.of(read, sent(what, read), context);
     }
 
     private void addRows(MeasurementRead read, ShardSequence sequence, GroupTotals out) {

@@ -12,13 +12,18 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnArithmetic;
 import io.annealdb.query.plan.Pushdown;
 import io.annealdb.query.plan.SubqueryColumns;
 import io.annealdb.query.rows.BufferedAnswer;
 import io.annealdb.query.rows.FoundMeasurement;
+import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.PickedRuns;
+import io.annealdb.query.rows.SeriesBound;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -35,10 +40,12 @@ import java.util.function.Predicate;
 final class SubquerySource implements SeriesSource {
 
     private final Map<String, List<FieldType>> outputTypes;
-    private final QueryContext context;
+    private final Map<SeriesPredicate, Boolean> exactSums = new HashMap<>();
+    private QueryContext context;
     private SelectPlan plan;
     private List<String> around = List.of();
     private BufferedAnswer kept;
+    private boolean inlined;
 
     SubquerySource(SelectPlan plan, QueryContext context) {
         this.plan = plan;
@@ -70,9 +77,40 @@ final class SubquerySource implements SeriesSource {
                         part.schema()));
     }
 
+    /** The tags that its series have. */
+    List<String> tags() {
+        return plan.bound().groupedAlsoBy(around).dimensions();
+    }
+
+    /**
+     * Holds a subquery of one part to {@code max-select-series} without running it.
+     *
+     * @return false if its series have to be listed for that
+     */
+    boolean passesSeriesLimit() {
+        context = SeriesBound.checked(plan.parts().get(0).reads(), plan.shards(), context);
+        return context.limits().maxSelectSeries() == 0;
+    }
+
+    /** As {@link ExactSums#hold}; shards are asked once, however often it is run. */
+    boolean hasExactSums(MeasurementRead stored, Question.Totals question) {
+        return exactSums.computeIfAbsent(
+                question.series(),
+                series ->
+                        ExactSums.hold(
+                                plan.shards(),
+                                Each.map(stored.sources(), ShardSource.class::cast),
+                                question));
+    }
+
+    /** Shards will aggregate its rows, so no read of these is to be announced. */
+    void markInlined() {
+        inlined = true;
+    }
+
     /** As {@link SelectPlan#expectReads}; not where series are counted before anything is read. */
     void expectReads() {
-        if (context.limits().maxSelectSeries() > 0) {
+        if (inlined || context.limits().maxSelectSeries() > 0) {
             return;
         }
         try (SelectResult run = plan.runWithin(around, context)) {

@@ -1,0 +1,75 @@
+package io.annealdb.query.select;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TimeRange;
+import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.plan.ReadTimes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * InfluxDB adds the floats of a subquery in order of time, shards add them series by series. The
+ * last digit is the same if each bucket of each group has rows of one series in one shard alone.
+ */
+final class ExactSums {
+    /** Of the keys that are listed to find that out: some thousand series. */
+    private static final int KEY_BYTES_MAX = 1 << 20;
+
+    private ExactSums() {}
+
+    /** Whether that is known to be so. */
+    static boolean hold(OpenShards open, List<ShardSource> shards, Question.Totals question) {
+        return hasBucketsWithinShardGroups(shards, question.what().times())
+                && hasOneSeriesAGroup(open, shards, question);
+    }
+
+    private static boolean hasBucketsWithinShardGroups(List<ShardSource> shards, ReadTimes times) {
+        List<TimeRange> groups =
+                shards.stream()
+                        .map(ShardSource::times)
+                        .distinct()
+                        .sorted(Comparator.comparingLong(TimeRange::start))
+                        .toList();
+        for (int i = 1; i < groups.size(); i++) {
+            if (times.interval() == 0
+                    || times.bucket(groups.get(i).start()) < groups.get(i - 1).end()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean hasOneSeriesAGroup(
+            OpenShards open, List<ShardSource> shards, Question.Totals question) {
+        List<String> tags = question.what().tags();
+        // A node's page is that of all its shards together, and has one key at least.
+        int bytesOfShard = tags.isEmpty() ? 1 : KEY_BYTES_MAX / shards.size() + 1;
+        List<Page<SeriesKey>> pages = new ArrayList<>();
+        open.askMerged(
+                shards,
+                new Question.Series(question.series(), new Page.Wanted<>(null, bytesOfShard)),
+                pages::add);
+        Function<SeriesKey, GroupKey> groupOf = GroupKey.by(tags);
+        Map<GroupKey, SeriesKey> members = new HashMap<>();
+        return Iterables.all(
+                pages,
+                page ->
+                        !page.more()
+                                && Iterables.all(
+                                        page.names(),
+                                        series ->
+                                                series.equals(
+                                                        members.computeIfAbsent(
+                                                                groupOf.apply(series),
+                                                                group -> series))));
+    }
+}

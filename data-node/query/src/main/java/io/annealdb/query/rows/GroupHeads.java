@@ -124,7 +124,7 @@ public final class GroupHeads {
     /** False if the groups turn out to be better read one by one. */
     private boolean takeAll(MeasurementRead read) {
         List<List<SeriesSource>> shardGroups =
-                isLimited()
+                isLimited() || read.limitsEachSeries()
                         ? TimeBatches.shardGroups(read, form.order().ascending())
                         : List.of(read.sources());
         filled = new FilledGroups(form.rowsMax(), shardGroups.size());

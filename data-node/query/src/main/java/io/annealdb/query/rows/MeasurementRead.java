@@ -61,6 +61,7 @@ public final class MeasurementRead {
     private SeriesPredicate picked;
 
     private Optional<List<String>> ranking = Optional.empty();
+    private long seriesRowsMax = Long.MAX_VALUE;
 
     /**
      * @param fieldsOfStatement of all that FROM names: a name among them is a field in conditions,
@@ -190,7 +191,21 @@ public final class MeasurementRead {
         other.everyRow = everyRow;
         other.picked = picked;
         other.ranking = ranking;
+        other.seriesRowsMax = seriesRowsMax;
         return other;
+    }
+
+    /**
+     * The same for a reader who needs so many rows of each series; any of the others may come too.
+     */
+    public MeasurementRead firstOfEachSeries(long rowsMax) {
+        MeasurementRead other = from(sources());
+        other.seriesRowsMax = rowsMax;
+        return other;
+    }
+
+    boolean limitsEachSeries() {
+        return seriesRowsMax < Long.MAX_VALUE;
     }
 
     /** The same of only some series. */
@@ -471,17 +486,17 @@ public final class MeasurementRead {
      * @param minTime included, like the last
      */
     ShardContent.Scan scanOf(SeriesPredicate series, long minTime, long maxTime, long rowsMax) {
+        long limit = Math.min(rowsMax, seriesRowsMax);
         return new ShardContent.Scan(
                 series,
                 reader.scanned(),
                 Math.max(minTime, select.minTime(select.lookback())),
                 Math.min(maxTime, select.maxTime(select.lookback())),
                 select.ascending(),
-                limitable() ? rowsMax : Long.MAX_VALUE,
+                limitable() ? limit : Long.MAX_VALUE,
                 ranges,
                 picker == null ? ranking : Optional.empty(),
-                Optional.ofNullable(picker)
-                        .map(by -> new ShardContent.Filter(by, rowsMax, ranking)));
+                Optional.ofNullable(picker).map(by -> new ShardContent.Filter(by, limit, ranking)));
     }
 
     /** A question about the series that may have a point in the time that is read. */

@@ -1,6 +1,7 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
+import com.google.common.math.LongMath;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
@@ -20,6 +21,7 @@ import io.annealdb.query.rows.RowOrder;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.SortedGroups;
 import io.annealdb.query.rows.TimeBatches;
+import io.annealdb.query.transform.Transformations;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +59,9 @@ final class GroupValues {
                 new GroupWindows(
                         listed,
                         inOrder,
-                        read -> read.gives(wanted) ? read : read.wanting(wanted),
+                        read ->
+                                (read.gives(wanted) ? read : read.wanting(wanted))
+                                        .firstOfEachSeries(rowsNeeded(bound)),
                         Long.MAX_VALUE,
                         context);
         return new GroupValues(bound, windows, null);
@@ -71,7 +75,33 @@ final class GroupValues {
         }
         List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
         List<MeasurementRead> wanting = Each.map(reads, read -> read.wanting(wanted));
-        return Optional.of(MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)));
+        long rowsMax = rowsNeeded(bound);
+        return Optional.of(
+                Each.map(
+                        MeasurementRead.together(Each.filter(wanting, MeasurementRead::hasAny)),
+                        read -> read.firstOfEachSeries(rowsMax)));
+    }
+
+    /**
+     * How many rows of each series decide the results that a LIMIT shows. Of several fields a row
+     * may have only one, so all are read.
+     */
+    private static long rowsNeeded(BoundSelect bound) {
+        if (bound.select().limit() == 0 || fields(bound).size() > 1) {
+            return Long.MAX_VALUE;
+        }
+        long withoutResult =
+                bound.calls().stream().mapToLong(GroupValues::timesWithoutResult).max().orElse(0);
+        return LongMath.saturatedAdd(bound.select().rowsNeeded(), withoutResult);
+    }
+
+    private static long timesWithoutResult(CallSpec call) {
+        return call instanceof CallSpec.Transformation transformation
+                        && transformation.input() instanceof ColumnRef
+                        && transformation.lookback() == 0
+                ? Transformations.timesWithoutResult(
+                        transformation.function(), transformation.parameters())
+                : Long.MAX_VALUE;
     }
 
     /** Of groups that one scan has read. */

@@ -61,6 +61,19 @@ public final class Transformations {
         };
     }
 
+    /**
+     * At how many of the times that have a value a function gives no result, at most; {@link
+     * Long#MAX_VALUE} where that is not known.
+     */
+    public static long timesWithoutResult(String function, List<Object> parameters) {
+        return switch (function) {
+            case "cumulative_sum" -> 0;
+            case "derivative", "difference", "elapsed" -> 1;
+            case "moving_average" -> window(parameters.get(0)) - 1;
+            default -> Long.MAX_VALUE;
+        };
+    }
+
     static double asFloat(long bits, boolean whole) {
         return whole ? bits : Double.longBitsToDouble(bits);
     }

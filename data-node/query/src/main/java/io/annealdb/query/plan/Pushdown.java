@@ -17,12 +17,23 @@ public final class Pushdown {
     private final Map<String, FieldType> outerFields;
     private final BoundSelect inner;
     private final Map<String, Expr> formulas;
+    private final boolean guarded;
 
+    /** Whether no part of the outer condition was left out. */
+    private boolean complete = true;
+
+    /**
+     * @param guarded whether the subquery has to keep no other rows than meet the outer condition
+     */
     private Pushdown(
-            Map<String, FieldType> outerFields, BoundSelect inner, Map<String, Expr> formulas) {
+            Map<String, FieldType> outerFields,
+            BoundSelect inner,
+            Map<String, Expr> formulas,
+            boolean guarded) {
         this.outerFields = outerFields;
         this.inner = inner;
         this.formulas = formulas;
+        this.guarded = guarded;
     }
 
     /**
@@ -43,21 +54,19 @@ public final class Pushdown {
             return select;
         }
         Expr condition = select.condition();
+        boolean takesLimit =
+                !outer.aggregates()
+                        && inner.aggregates().isEmpty()
+                        && outer.rowsNeeded()
+                                < (select.limit() == 0 ? Long.MAX_VALUE : select.limit());
         if (outer.condition() != null) {
             // SLIMIT also counts the series of which no row meets the condition.
             Map<String, Expr> formulas =
                     outer.slicesSeries() ? Map.of() : Formulas.of(inner, schema);
-            condition =
-                    both(
-                            condition,
-                            new Pushdown(outerFields, inner, formulas).implied(outer.condition()));
+            Pushdown pushdown = new Pushdown(outerFields, inner, formulas, takesLimit);
+            condition = both(condition, pushdown.implied(outer.condition()));
+            takesLimit &= pushdown.complete;
         }
-        boolean takesLimit =
-                !outer.aggregates()
-                        && !select.aggregates()
-                        && outer.rowsNeeded()
-                                < (select.limit() == 0 ? Long.MAX_VALUE : select.limit())
-                        && SeriesFilter.of(outer.condition(), outerFields::containsKey).exact();
         return select.narrowed(condition, takesLimit ? outer.rowsNeeded() : select.limit());
     }
 
@@ -73,11 +82,11 @@ public final class Pushdown {
      * A condition that the subquery's sources meet wherever its rows meet an outer one; or null.
      */
     private Expr implied(Expr condition) {
-        if (!(SeriesFilter.unwrapped(condition) instanceof Expr.Binary binary)) {
-            return null;
-        }
-        if (!binary.operator().logical()) {
-            return comparison(binary);
+        Expr expr = SeriesFilter.unwrapped(condition);
+        if (!(expr instanceof Expr.Binary binary && binary.operator().logical())) {
+            Expr pushed = expr instanceof Expr.Binary comparison ? comparison(comparison) : null;
+            complete &= pushed != null;
+            return pushed != null && guarded ? both(pushed, guards(expr)) : pushed;
         }
         Expr left = implied(binary.left());
         Expr right = implied(binary.right());
@@ -100,6 +109,22 @@ public final class Pushdown {
                                         || right instanceof Expr.Regex
                                         || right instanceof Expr.BooleanLiteral);
         return meansTheSame ? new Expr.Binary(outer.operator(), left, right) : null;
+    }
+
+    /** That the columns of a comparison have values where their formulas have; or null. */
+    private Expr guards(Expr comparison) {
+        Expr zero = new Expr.IntegerLiteral(0);
+        Expr all = null;
+        for (Expr.VarRef ref : Exprs.references(comparison)) {
+            Expr formula = column(ref).orElse(null);
+            if (Formulas.isTag(formula)) {
+                all = both(all, new Expr.Binary(Operator.NEQ, formula, new Expr.StringLiteral("")));
+            } else if (formula != null && !(formula instanceof Expr.VarRef)) {
+                Expr zeroIfFinite = new Expr.Binary(Operator.MUL, formula, zero);
+                all = both(all, new Expr.Binary(Operator.EQ, zeroIfFinite, zero));
+            }
+        }
+        return all;
     }
 
     private Expr substituted(Expr operand) {

@@ -14,9 +14,6 @@ import java.util.BitSet;
  * the types cannot be compared. Strings and booleans have no order.
  */
 final class ColumnComparison {
-    private static final byte UNTRIED = 0;
-    private static final byte HOLDS = 1;
-    private static final byte FAILS = 2;
 
     private ColumnComparison() {}
 
@@ -100,25 +97,21 @@ final class ColumnComparison {
         }
     }
 
-    /** A string that several rows of a block share is tried once. */
+    /** A string that repeats from row to row, as a status does, is tried once. */
     static BitSet matching(Column column, TextPattern pattern, boolean wanted, BitSet among) {
         BitSet kept = new BitSet(among.length());
         if (column.type() != FieldType.STRING) {
             return kept;
         }
-        // A few rows may come with the strings of a whole cache.
-        byte[] outcomes = new byte[Math.min(column.texts().length, column.bits().length)];
+        byte[] tried = null;
+        boolean holds = false;
         for (int row = among.nextSetBit(0); row >= 0; row = among.nextSetBit(row + 1)) {
             if (column.has(row)) {
-                int index = (int) column.bits()[row];
-                byte outcome = index < outcomes.length ? outcomes[index] : UNTRIED;
-                if (outcome == UNTRIED) {
-                    outcome = pattern.find(text(column, row)) == wanted ? HOLDS : FAILS;
+                if (!Arrays.equals(tried, text(column, row))) {
+                    tried = text(column, row);
+                    holds = pattern.find(tried) == wanted;
                 }
-                if (index < outcomes.length) {
-                    outcomes[index] = outcome;
-                }
-                if (outcome == HOLDS) {
+                if (holds) {
                     kept.set(row);
                 }
             }

@@ -29,9 +29,13 @@ class ScanEstimateTest {
 
     /** Each host has a row at each of the times from the first on. */
     private Shard shard(int hosts, long firstTime) throws IOException {
+        return shard(hosts, firstTime, ROWS);
+    }
+
+    private Shard shard(int hosts, long firstTime, int rowsOfHost) throws IOException {
         Rows.Builder rows = Rows.builder();
         for (int host = 0; host < hosts; host++) {
-            for (int row = 0; row < ROWS; row++) {
+            for (int row = 0; row < rowsOfHost; row++) {
                 rows.add(
                         SeriesKey.ofCanonical("m,host=h" + host),
                         firstTime + row,
@@ -59,6 +63,18 @@ class ScanEstimateTest {
             throws IOException {
         try (ShardView view = shard.view()) {
             return view.estimate(scan, seriesMax);
+        }
+    }
+
+    @Test
+    void someBlocksOfALongSeriesStandForAll() throws IOException {
+        Shard shard = shard(1, 0, 12_000);
+        shard.flush();
+        ShardView.Scan scan = scan(1_500, 10_499, Long.MAX_VALUE);
+        try (ShardView view = shard.view()) {
+            long blocks = view.cost(scan.series(), scan.minTime(), scan.maxTime()).blocks();
+            assertThat(blocks).isGreaterThan(5);
+            assertThat(view.estimate(scan, 1)).contains(new ScanEstimate(1, blocks, 0, 9_000));
         }
     }
 

@@ -82,6 +82,11 @@ public final class BlockCursor {
         return oldest;
     }
 
+    /** Whether the selected blocks follow one another in time: then all reach into the range. */
+    public boolean isOrdered() {
+        return ordered;
+    }
+
     public int first() {
         return first;
     }

@@ -21,6 +21,10 @@ final class CostTally {
     /** So many series are all looked at, unless a limit bounds what one of them can give. */
     private static final int UNSAMPLED_MAX = 256;
 
+    /** Of more blocks of a series in a file, an estimate looks at both ends and the middle. */
+    private static final int UNSAMPLED_BLOCKS_MAX = 3;
+
+    private final boolean exact;
     private final Snapshot snapshot;
     private final long minTime;
     private final long maxTime;
@@ -31,7 +35,8 @@ final class CostTally {
     private long blockBytes;
     private double blockRows;
 
-    private CostTally(Snapshot snapshot, long minTime, long maxTime) {
+    private CostTally(Snapshot snapshot, long minTime, long maxTime, boolean exact) {
+        this.exact = exact;
         this.snapshot = snapshot;
         this.minTime = minTime;
         this.maxTime = maxTime;
@@ -39,7 +44,7 @@ final class CostTally {
 
     /** Both ends of the time are included. */
     static ScanCost exact(Snapshot snapshot, RoaringBitmap ids, long minTime, long maxTime) {
-        CostTally tally = new CostTally(snapshot, minTime, maxTime);
+        CostTally tally = new CostTally(snapshot, minTime, maxTime, true);
         for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
             tally.add(each.next());
         }
@@ -52,7 +57,7 @@ final class CostTally {
         int count = ids.getCardinality();
         boolean all = count <= UNSAMPLED_MAX && scan.rowsMax() == Long.MAX_VALUE;
         int samples = all ? count : Math.min(count, SAMPLES);
-        CostTally tally = new CostTally(snapshot, scan.minTime(), scan.maxTime());
+        CostTally tally = new CostTally(snapshot, scan.minTime(), scan.maxTime(), false);
         for (int sample = 0; sample < samples; sample++) {
             tally.add(ids.select((int) ((long) sample * count / samples)));
         }
@@ -80,13 +85,32 @@ final class CostTally {
 
     private void addBlocks(BlockFile file, int id) {
         BlockCursor found = file.blocksOf(id, minTime, maxTime);
-        for (int block = found.first(); block < found.end(); block++) {
-            if (found.overlaps(block, minTime, maxTime)) {
-                files.add(file);
-                blocks++;
-                blockBytes += found.bytes(block);
-                blockRows += found.rows(block) * share(found.minTime(block), found.maxTime(block));
+        int count = found.end() - found.first();
+        long before = blocks;
+        if (!exact && found.isOrdered() && count > UNSAMPLED_BLOCKS_MAX) {
+            addBlock(found, found.first(), 1);
+            addBlock(found, found.first() + count / 2, count - 2);
+            addBlock(found, found.end() - 1, 1);
+        } else {
+            for (int block = found.first(); block < found.end(); block++) {
+                addBlock(found, block, 1);
             }
+        }
+        if (exact && blocks > before) {
+            files.add(file);
+        }
+    }
+
+    /**
+     * @param weight how many blocks it stands for
+     */
+    private void addBlock(BlockCursor found, int block, long weight) {
+        long first = found.minTime(block);
+        long last = found.maxTime(block);
+        if (first <= maxTime && minTime <= last) {
+            blocks += weight;
+            blockBytes += exact ? found.bytes(block) : 0;
+            blockRows += weight * found.rows(block) * share(first, last);
         }
     }
 

@@ -19,6 +19,11 @@ import java.util.function.ToIntFunction;
  * and gives are shared, and never changed.
  */
 final class RowCondition {
+    /**
+     * Where less than this part of the rows is left, these are copied before anything is computed.
+     */
+    private static final int SPARSE_SHARE = 8;
+
     private final BitSet none = new BitSet(0);
     private final SeriesColumns run;
     private final ToIntFunction<Expr.VarRef> indexOf;
@@ -51,12 +56,13 @@ final class RowCondition {
 
     private BitSet meetingEither(Expr one, Expr other, BitSet among) {
         BitSet left = meeting(one, among);
-        BitSet right = left.equals(among) ? none : meeting(other, among);
-        if (left.isEmpty() || right.isEmpty()) {
-            return left.isEmpty() ? right : left;
+        if (left.isEmpty()) {
+            return meeting(other, among);
         }
+        BitSet rest = (BitSet) among.clone();
+        rest.andNot(left);
         BitSet union = (BitSet) left.clone();
-        union.or(right);
+        union.or(meeting(other, rest));
         return union;
     }
 
@@ -74,7 +80,28 @@ final class RowCondition {
             return ColumnComparison.matching(
                     values(left), regex.compiled(), operator == Operator.MATCHES, among);
         }
+        if ((isComputed(left) || isComputed(right))
+                && among.cardinality() < run.size() / SPARSE_SHARE) {
+            return comparingCopies(left, operator, right, among);
+        }
         return ColumnComparison.of(values(left), operator, values(right), among);
+    }
+
+    private static boolean isComputed(Expr operand) {
+        return operand instanceof Expr.Call || operand instanceof Expr.Binary;
+    }
+
+    private BitSet comparingCopies(Expr left, Operator operator, Expr right, BitSet among) {
+        int[] offsets = offsets(among);
+        SeriesColumns copies = run.rows(offsets, offsets.length);
+        BitSet kept = new BitSet(run.size());
+        for (int copy :
+                offsets(
+                        new RowCondition(copies, indexOf)
+                                .comparing(left, operator, right, allRows(copies)))) {
+            kept.set(offsets[copy]);
+        }
+        return kept;
     }
 
     /** Two tags that are both missing are not equal. */
@@ -127,6 +154,15 @@ final class RowCondition {
         long[] bits = new long[run.size()];
         meeting(condition, allRows(run)).stream().forEach(row -> bits[row] = 1);
         return new Column(FieldType.BOOLEAN, bits, null, null);
+    }
+
+    static int[] offsets(BitSet rows) {
+        int[] offsets = new int[rows.cardinality()];
+        for (int i = 0, row = -1; i < offsets.length; i++) {
+            row = rows.nextSetBit(row + 1);
+            offsets[i] = row;
+        }
+        return offsets;
     }
 
     static BitSet allRows(SeriesColumns run) {

@@ -88,15 +88,7 @@ public record RowFilter(
         }
         BitSet counted = countedRows(run, withoutValues);
         int count = counted.cardinality();
-        if (count == run.size()) {
-            return from;
-        }
-        int[] kept = new int[count];
-        for (int i = 0, row = -1; i < count; i++) {
-            row = counted.nextSetBit(row + 1);
-            kept[i] = row;
-        }
-        return from.rows(kept, count);
+        return count == run.size() ? from : from.rows(RowCondition.offsets(counted), count);
     }
 
     /** The offsets of those rows. */

@@ -191,6 +191,23 @@ class SubqueryRewritesTest {
     }
 
     @Test
+    void aLongConditionStaysOutside() {
+        String deep = "h = 'h1' OR (h != 'h2' AND (".repeat(140) + "d = 'd1'" + "))".repeat(140);
+        assertThat(
+                        assertSameAnswer(
+                                "SELECT max(f) FROM (SELECT f FROM m GROUP BY *$) WHERE " + deep))
+                .contains("|");
+    }
+
+    @Test
+    void theBucketsOfASubqueryCountTowardsTheirLimit() {
+        String statement =
+                "SELECT max(f) FROM (SELECT f FROM m WHERE time > 0) GROUP BY time(1s) fill(none)";
+        assertThat(Answer.of(cluster, statement, new QueryLimits(0, 0, 9)))
+                .contains("max-select-buckets");
+    }
+
+    @Test
     void pointsCountTowardsTheirLimit() {
         assertThat(
                         Answer.of(

@@ -17,8 +17,6 @@ import java.util.Map;
  * is not finite, and for a tag that is missing or stands beside no field.
  */
 public final class Formulas {
-    /** A condition repeats a formula wherever it names the column. */
-    private static final int TERMS_MAX = 128;
 
     private Formulas() {}
 
@@ -54,9 +52,7 @@ public final class Formulas {
     }
 
     private static boolean isSupported(Expr expr) {
-        return expr instanceof Expr.VarRef ref
-                ? ref.cast() != null
-                : isNumeric(expr) && Exprs.terms(expr).size() <= TERMS_MAX;
+        return expr instanceof Expr.VarRef ref ? ref.cast() != null : isNumeric(expr);
     }
 
     /** Whether it is arithmetic of floats and integers alone: null if any of its fields is. */

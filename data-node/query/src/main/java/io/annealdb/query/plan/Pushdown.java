@@ -14,6 +14,12 @@ import java.util.Optional;
  * no answer. The statement still applies both, so the subquery may keep more rows than it needs.
  */
 public final class Pushdown {
+    /**
+     * Of a condition with its formulas, which are computed once for each place that names them. It
+     * also keeps conditions on tags within the depth that nodes can send.
+     */
+    private static final int TERMS_MAX = 1_000;
+
     private final Map<String, FieldType> outerFields;
     private final BoundSelect inner;
     private final Map<String, Expr> formulas;
@@ -63,11 +69,29 @@ public final class Pushdown {
             // SLIMIT also counts the series of which no row meets the condition.
             Map<String, Expr> formulas =
                     outer.slicesSeries() ? Map.of() : Formulas.of(inner, schema);
+            if (!fits(outer.condition(), formulas)) {
+                return select;
+            }
             Pushdown pushdown = new Pushdown(outerFields, inner, formulas, takesLimit);
             condition = both(condition, pushdown.implied(outer.condition()));
             takesLimit &= pushdown.complete;
         }
         return select.narrowed(condition, takesLimit ? outer.rowsNeeded() : select.limit());
+    }
+
+    /** Whether a condition is short enough to be given to the shards of a subquery; null is. */
+    public static boolean fits(Expr condition, Map<String, Expr> formulas) {
+        int terms = 0;
+        for (Expr term : Exprs.terms(condition)) {
+            terms +=
+                    term instanceof Expr.VarRef ref
+                            ? Exprs.terms(formulas.getOrDefault(ref.name(), ref)).size()
+                            : 1;
+            if (terms > TERMS_MAX) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Null stands for a condition that is always met, as in {@link CompiledSelect}. */

@@ -20,6 +20,7 @@ import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.plan.Pushdown;
 import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
@@ -401,7 +402,9 @@ final class CallSelect extends SelectRun {
             return Optional.empty(); // a subquery is run anyway then, for its series or its values
         }
         boolean addsSources = what.roundsByOrder() && withValues().size() > 1;
-        return addsSources ? Optional.empty() : InlinedSubquery.of(read, sent(what, read), context);
+        return addsSources || !Pushdown.fits(bound.select().condition(), Map.of())
+                ? Optional.empty()
+                : InlinedSubquery.of(read, sent(what, read), context);
     }
 
     private void addRows(MeasurementRead read, ShardSequence sequence, GroupTotals out) {

@@ -73,6 +73,7 @@ final class InlinedSubquery {
                         what.calls(), call -> Formulas.isTag(all.get(call.argument().name())));
         List<ColumnReader.Wanted> inputs = aggregatesTag ? allInputs() : inputs(formulas);
         CompiledSelect select = inner().bound().select();
+        SelectRun.refuseTooManyBuckets(select, context);
         for (MeasurementRead stored : storedReads(inputs, context)) {
             Projection rows =
                     new Projection(

@@ -36,11 +36,10 @@ abstract class SelectRun implements SelectResult {
         this.release = release;
         this.seriesLimits = SeriesLimits.of(bound, context);
         this.columns = bound.header();
-        refuseTooManyBuckets();
+        refuseTooManyBuckets(bound.select(), context);
     }
 
-    private void refuseTooManyBuckets() {
-        CompiledSelect select = asked.select();
+    static void refuseTooManyBuckets(CompiledSelect select, QueryContext context) {
         long max = context.limits().maxSelectBuckets();
         if (select.interval() == 0 || max == 0 || !select.lowerBound()) {
             return;

@@ -112,6 +112,8 @@ class SpreadDataTest {
                             "SELECT percentile(v, 95), median(v) FROM m",
                             "SELECT count(distinct(v)) FROM m GROUP BY zone",
                             "SELECT distinct(v) FROM m WHERE v < 20",
+                            "SELECT last(x) FROM (SELECT sqrt(900 - v) AS x FROM m) GROUP BY zone",
+                            "SELECT count(distinct(pod)) FROM (SELECT v, pod FROM m) WHERE v > 9",
                             "SHOW SERIES FROM m")) {
                 JsonNode expected = atOnce.query("db", statement);
                 assertThat(expected.at("/results/0/series")).as(statement).isNotEmpty();

@@ -68,6 +68,12 @@ public final class HttpServer implements AutoCloseable {
     /** Room for the error and for the shards that an answer lacks. */
     private static final int REPLY_HEADER_BYTES_MAX = 64 * 1024;
 
+    /**
+     * Of connections that wait to be accepted; the kernel may allow fewer. Agents connect at the
+     * same moment, and one that finds the queue full tries again after a second or more.
+     */
+    private static final int ACCEPT_QUEUE = 65_535;
+
     private static final long STOP_MS = 5_000;
 
     /** How long a stop waits for connections to close, once requests have had their time. */
@@ -126,6 +132,7 @@ public final class HttpServer implements AutoCloseable {
         connector.setHost(config.bind().getHostString());
         connector.setPort(config.bind().getPort());
         connector.setIdleTimeout(config.idleTimeout().toMillis());
+        connector.setAcceptQueueSize(ACCEPT_QUEUE);
         server.addConnector(connector);
         NetworkConnectionLimit connections =
                 new NetworkConnectionLimit(connectionsMax(config.limits()), server);

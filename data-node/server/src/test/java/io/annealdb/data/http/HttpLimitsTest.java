@@ -1,8 +1,10 @@
 package io.annealdb.data.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.Closer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -75,6 +77,26 @@ class HttpLimitsTest {
             }
             second.setSoTimeout(20_000);
             assertThat(second.getInputStream().read()).isEqualTo('H');
+        }
+    }
+
+    /** More than Java's default queue holds, and fewer than that of any kernel. */
+    @Test
+    void aBurstOfConnectionsWaitsToBeAccepted() throws IOException {
+        try (ServedApi api = new ServedApi(new HttpLimits(1, 0, 0, 0, Duration.ZERO));
+                Closer agents = Closer.create()) {
+            assertThat(ping(agents.register(new Socket()), api).getInputStream().read())
+                    .isEqualTo('H');
+            for (int agent = 0; agent < 120; agent++) {
+                Socket waiting = agents.register(new Socket());
+                assertThatCode(
+                                () ->
+                                        waiting.connect(
+                                                new InetSocketAddress("127.0.0.1", api.port()),
+                                                5_000))
+                        .as("agent %d", agent)
+                        .doesNotThrowAnyException();
+            }
         }
     }
 

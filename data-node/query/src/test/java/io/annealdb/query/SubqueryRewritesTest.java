@@ -168,7 +168,7 @@ class SubqueryRewritesTest {
                 "sum(y) | AND x > 1 | true",
                 "distinct(h) | GROUP BY d | true",
                 "mean(x) | GROUP BY h, time(100ns) | true",
-                "mean(x) | AND h = 'h1' GROUP BY time(100ns) | true",
+                "mean(x) | AND h = 'h1' GROUP BY d, time(100ns) | true",
                 "mean(x) | GROUP BY d, time(100ns) | false",
                 "mean(x) | GROUP BY h, time(130ns) | false",
                 "max(x), h | GROUP BY d | false"

@@ -26,9 +26,10 @@ final class ExactSums {
 
     private ExactSums() {}
 
-    /** Whether that is known to be so. */
+    /** Whether that is known to be so. A lone series without GROUP BY is not worth the listing. */
     static boolean hold(OpenShards open, List<ShardSource> shards, Question.Totals question) {
-        return hasBucketsWithinShardGroups(shards, question.what().times())
+        return !question.what().tags().isEmpty()
+                && hasBucketsWithinShardGroups(shards, question.what().times())
                 && hasOneSeriesAGroup(open, shards, question);
     }
 
@@ -51,8 +52,8 @@ final class ExactSums {
     private static boolean hasOneSeriesAGroup(
             OpenShards open, List<ShardSource> shards, Question.Totals question) {
         List<String> tags = question.what().tags();
-        // A node's page is that of all its shards together, and has one key at least.
-        int bytesOfShard = tags.isEmpty() ? 1 : KEY_BYTES_MAX / shards.size() + 1;
+        // A node's page is that of all its shards together.
+        int bytesOfShard = KEY_BYTES_MAX / shards.size() + 1;
         List<Page<SeriesKey>> pages = new ArrayList<>();
         open.askMerged(
                 shards,

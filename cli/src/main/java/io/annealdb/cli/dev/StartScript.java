@@ -32,6 +32,7 @@ final class StartScript {
                     "-XX:SharedArchiveFile=",
                     "-Xlog:cds",
                     "-Djava.locale.providers=",
+                    "-Djdk.nio.maxCachedBufferSize=",
                     "-XX:Tier0",
                     "-XX:Tier3",
                     "-XX:Tier4",

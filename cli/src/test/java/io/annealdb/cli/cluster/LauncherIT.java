@@ -45,6 +45,17 @@ class LauncherIT {
                 .contains("-XX:GCLockerRetryAllocationCount=100");
     }
 
+    /** Without the flag large answers use up the direct memory, a thread at a time. */
+    @Test
+    @Tag("long")
+    void threadsOfNodesKeepNoLargeBuffers(@TempDir Path dir) throws IOException {
+        DevCluster.start(dir, 1, 1).close();
+
+        assertThat(dir.resolve("run").resolve("data-1.start"))
+                .content()
+                .contains("-Djdk.nio.maxCachedBufferSize=");
+    }
+
     /** Some of them without the others would leave the second compiler without profiles. */
     @Test
     @Tag("long")

@@ -1,16 +1,19 @@
 package io.annealdb.data.http;
 
 import io.annealdb.wire.newcomers.Newcomers;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,8 @@ final class HeaderGuard extends HttpConnectionFactory {
     private final Duration patience;
     private final long bytesMax;
     private final Newcomers<Guarded> newcomers;
+    private final HandshakeQueue handshakes =
+            new HandshakeQueue(Runtime.getRuntime().availableProcessors());
     private final AtomicLong bytes = new AtomicLong();
 
     /**
@@ -49,6 +54,7 @@ final class HeaderGuard extends HttpConnectionFactory {
     }
 
     private final class Guarded extends HttpConnection {
+        private final Runnable handshake = this::answerHello;
         private long requests; // all guarded by this
         private long bytesBefore;
         private long headerBytes;
@@ -67,6 +73,29 @@ final class HeaderGuard extends HttpConnectionFactory {
 
         @Override
         public void onFillable() {
+            if (awaitsHello()) {
+                handshakes.submit(handshake);
+            } else {
+                read();
+            }
+        }
+
+        private boolean awaitsHello() {
+            return getEndPoint() instanceof SslConnection.SslEndPoint tls
+                    && tls.getSslConnection().getBytesOut() == 0;
+        }
+
+        /** Takes no byte of a request: that is served by another thread. */
+        private void answerHello() {
+            try {
+                getEndPoint().fill(BufferUtil.EMPTY_BUFFER);
+                getExecutor().execute(this::read);
+            } catch (IOException | RuntimeException e) {
+                refuse("the TLS handshake has failed: " + e);
+            }
+        }
+
+        private void read() {
             super.onFillable();
             look();
         }
@@ -75,6 +104,9 @@ final class HeaderGuard extends HttpConnectionFactory {
         public void onClose(Throwable cause) {
             synchronized (this) {
                 closed = true;
+            }
+            if (getMessagesIn() == 0) {
+                handshakes.cancel(handshake);
             }
             look();
             super.onClose(cause);

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -49,6 +50,9 @@ final class QueryEndpoint implements Endpoint {
      * Letters of a text from which on it takes so much memory that one is parsed after the other.
      */
     private static final int LONG_TEXT = 1 << 16;
+
+    /** A text of more characters is parsed once it has its turn. */
+    private static final int PARSED_AT_ONCE_MAX = 1 << 13;
 
     /** Fewer letters than that cannot fill a stack. */
     private static final int SHORT_TEXT = 1 << 12;
@@ -88,61 +92,82 @@ final class QueryEndpoint implements Endpoint {
             Parameters form = QueryForm.read(exchange, config.bodyBytesMax(), bodies);
             boolean pretty = form.get("pretty").equals("true");
             exchange.writeErrorsAs(buffer -> errorFormat(accepted, buffer, pretty));
-            List<Statement> statements = parse(form);
-            StatementAudit audit = StatementAudit.of(exchange);
-            try {
-                exchange.access().checkQuery(statements, form.get("db"));
-            } catch (AccessRefusedException e) {
-                audit.refused(statements, e);
-                throw e;
-            }
-            QueryRequest request = request(form, exchange.access());
-            Supplier<String> shown = shown(statements, form);
-            if (form.get("async").equals("true")) {
-                refuseIfStale(statements, exchange);
-                String sender = exchange.sender();
-                helpers.execute(
-                        () -> runUnread(statements, shown, request, exchange.id(), sender, audit));
-                exchange.reply(204, "application/json");
+            int length = form.get("q").length() + form.get("params").length();
+            if (length <= PARSED_AT_ONCE_MAX || mustNotWait(form)) {
+                answer(exchange, form, accepted, pretty, line::await);
                 return;
             }
-            // A SELECT INTO goes on when a proxy's patience has ended.
-            BooleanSupplier abandoned =
-                    Iterables.any(statements, Statement::changes)
-                            ? () -> false
-                            : exchange.clientGone();
-            try (QueryLine.Turn turn = line.await(statements);
-                    RunningQuery running = begin(statements, shown, request)) {
-                refuseIfStale(statements, exchange);
-                running.askedBy(exchange.access().user(), exchange.sender());
-                exchange.onBroken(running::cancel);
-                turn.cancelWhen(abandoned, running::cancel);
-                StatementRun run =
-                        new StatementRun(
-                                statements,
-                                executor,
-                                request,
-                                running,
-                                audit,
-                                exchange.id(),
-                                exchange.method().equals("GET"),
-                                chunkRows(form),
-                                config.limits().rowsMax());
-                AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn, running);
-                Epoch epoch = Epoch.parse(form.get("epoch"));
-                run.writeTo(format(accepted, buffer, epoch, pretty, () -> running.room().spill()));
-            } catch (QueryException tooMany) {
-                AnswerBuffer buffer =
-                        new AnswerBuffer(
-                                config.heldBytesMax(),
-                                bytes -> exchange.open(200, contentType(accepted), bytes));
-                AnswerFormat format = errorFormat(accepted, buffer, pretty);
-                format.begin();
-                format.beginStatement(0);
-                format.failStatement(tooMany.getMessage());
-                format.end();
-                format.finish();
+            try (QueryLine.Turn turn = line.awaitUnparsed(length)) {
+                answer(exchange, form, accepted, pretty, statements -> turn);
             }
+        }
+    }
+
+    /** As far as that shows before the text is parsed. */
+    private static boolean mustNotWait(Parameters form) {
+        return form.get("async").equals("true")
+                || form.get("q").stripLeading().regionMatches(true, 0, "KILL", 0, "KILL".length());
+    }
+
+    private void answer(
+            Exchange exchange,
+            Parameters form,
+            String accepted,
+            boolean pretty,
+            Function<List<Statement>, QueryLine.Turn> turnOf)
+            throws IOException {
+        List<Statement> statements = parse(form);
+        StatementAudit audit = StatementAudit.of(exchange);
+        try {
+            exchange.access().checkQuery(statements, form.get("db"));
+        } catch (AccessRefusedException e) {
+            audit.refused(statements, e);
+            throw e;
+        }
+        QueryRequest request = request(form, exchange.access());
+        Supplier<String> shown = shown(statements, form);
+        if (form.get("async").equals("true")) {
+            refuseIfStale(statements, exchange);
+            String sender = exchange.sender();
+            helpers.execute(
+                    () -> runUnread(statements, shown, request, exchange.id(), sender, audit));
+            exchange.reply(204, "application/json");
+            return;
+        }
+        // A SELECT INTO goes on when a proxy's patience has ended.
+        BooleanSupplier abandoned =
+                Iterables.any(statements, Statement::changes) ? () -> false : exchange.clientGone();
+        try (QueryLine.Turn turn = turnOf.apply(statements);
+                RunningQuery running = begin(statements, shown, request)) {
+            refuseIfStale(statements, exchange);
+            running.askedBy(exchange.access().user(), exchange.sender());
+            exchange.onBroken(running::cancel);
+            turn.cancelWhen(abandoned, running::cancel);
+            StatementRun run =
+                    new StatementRun(
+                            statements,
+                            executor,
+                            request,
+                            running,
+                            audit,
+                            exchange.id(),
+                            exchange.method().equals("GET"),
+                            chunkRows(form),
+                            config.limits().rowsMax());
+            AnswerBuffer buffer = buffer(exchange, contentType(accepted), run, turn, running);
+            Epoch epoch = Epoch.parse(form.get("epoch"));
+            run.writeTo(format(accepted, buffer, epoch, pretty, () -> running.room().spill()));
+        } catch (QueryException tooMany) {
+            AnswerBuffer buffer =
+                    new AnswerBuffer(
+                            config.heldBytesMax(),
+                            bytes -> exchange.open(200, contentType(accepted), bytes));
+            AnswerFormat format = errorFormat(accepted, buffer, pretty);
+            format.begin();
+            format.beginStatement(0);
+            format.failStatement(tooMany.getMessage());
+            format.end();
+            format.finish();
         }
     }
 

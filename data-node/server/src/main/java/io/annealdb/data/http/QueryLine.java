@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -23,6 +24,9 @@ import java.util.function.BooleanSupplier;
  * clients that read slowly, or not at all, would block all others.
  */
 final class QueryLine {
+    /** Of long texts together. A request holds its text some six times. */
+    static final long CHARACTERS_MAX = Runtime.getRuntime().maxMemory() / 64;
+
     private final Semaphore turns;
 
     /** Held from a query's first turn to its end: one that is suspended keeps its memory. */
@@ -32,6 +36,7 @@ final class QueryLine {
     private final Pauses pauses = new Pauses(Ticker.systemTicker());
     private final int most;
     private final AtomicInteger come = new AtomicInteger();
+    private final AtomicLong characters = new AtomicLong();
 
     /**
      * @param atOnceMax queries that run
@@ -44,7 +49,7 @@ final class QueryLine {
         this.most = threads / 2;
     }
 
-    /** Of one query. */
+    /** Of one query; it may be closed more than once. */
     interface Turn extends AutoCloseable {
         /**
          * The stream to the client; while it is blocked for long, other queries run.
@@ -67,6 +72,7 @@ final class QueryLine {
 
     private final class Running implements Turn {
         private final boolean waited;
+        private final int length;
         private volatile Runnable whileBlocked; // null until it sends
         private boolean sending; // guarded by this, as all below
         private boolean blocked; // on the same bytes since the last check
@@ -75,7 +81,8 @@ final class QueryLine {
         private BooleanSupplier clientGone = () -> false;
         private Runnable cancel;
 
-        Running(boolean waited) {
+        Running(boolean waited, int length) {
+            this.length = length;
             this.waited = waited;
         }
 
@@ -157,7 +164,10 @@ final class QueryLine {
 
         @Override
         public void close() {
-            running.remove(this);
+            if (!running.remove(this)) {
+                return;
+            }
+            characters.addAndGet(-length);
             synchronized (this) {
                 sending = false;
                 clientGone = () -> false; // the connection is that of the next request
@@ -190,10 +200,27 @@ final class QueryLine {
      * @throws Refusal if too many wait already
      */
     Turn await(List<? extends Statement> statements) {
-        if (areAboutQueries(statements)) {
-            return () -> {};
+        return areAboutQueries(statements) ? () -> {} : awaitUnparsed(0);
+    }
+
+    /**
+     * The same before a long text is parsed: its statements would take many times its memory while
+     * they wait.
+     *
+     * @param length of the text; one alone may have any
+     */
+    Turn awaitUnparsed(int length) {
+        long others = characters.getAndAdd(length);
+        if (length > 0 && others > 0 && others + length > CHARACTERS_MAX) {
+            characters.addAndGet(-length);
+            throw new Refusal(
+                    503,
+                    "too many long queries: texts of "
+                            + others
+                            + " characters run or wait on this node; ask again later, or another node");
         }
         if (come.incrementAndGet() > most) {
+            characters.addAndGet(-length);
             come.decrementAndGet();
             throw new Refusal(
                     503,
@@ -205,7 +232,7 @@ final class QueryLine {
         boolean waits = places.availablePermits() == 0 || turns.availablePermits() == 0;
         places.acquireUninterruptibly();
         turns.acquireUninterruptibly();
-        Running query = new Running(waits);
+        Running query = new Running(waits, length);
         running.add(query);
         return query;
     }

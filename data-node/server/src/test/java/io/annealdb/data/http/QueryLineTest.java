@@ -2,6 +2,7 @@ package io.annealdb.data.http;
 
 import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
@@ -24,6 +25,20 @@ class QueryLineTest {
 
     private final QueryLine line = new QueryLine(1, 2, 20);
     private final CountDownLatch reads = new CountDownLatch(1);
+
+    @Test
+    void longTextsAreBoundedTogether() {
+        QueryLine wide = new QueryLine(3, 0, 20);
+        int all = Math.toIntExact(QueryLine.CHARACTERS_MAX);
+        for (int round = 0; round < 2; round++) {
+            try (QueryLine.Turn alone = wide.awaitUnparsed(all + 1)) {
+                assertThatThrownBy(() -> wide.awaitUnparsed(1))
+                        .hasMessageStartingWith("too many long queries");
+                wide.await(SELECT).close();
+                alone.close();
+            }
+        }
+    }
 
     /** Of a client that reads nothing until the test says so. */
     private static OutputStream blocked(CountDownLatch begun, CountDownLatch reads) {

@@ -18,6 +18,7 @@ final class BodyBudget {
     private static final int SPARE_BYTES_MAX = 4 << 20;
 
     private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong refusals = new AtomicLong();
     private final BlockingQueue<byte[]> spares = new ArrayBlockingQueue<>(SPARES_MAX);
 
     BodyBudget(long bytesMax) {
@@ -30,12 +31,18 @@ final class BodyBudget {
     void take(long bytes) {
         if (taken.addAndGet(bytes) > bytesMax) {
             taken.addAndGet(-bytes);
+            refusals.incrementAndGet();
             throw new Refusal(
                     503,
                     "requests in progress fill the "
                             + bytesMax
                             + " bytes that this node keeps for their bodies; try again");
         }
+    }
+
+    /** How often there was no room. */
+    long refusals() {
+        return refusals.get();
     }
 
     void giveBack(long bytes) {

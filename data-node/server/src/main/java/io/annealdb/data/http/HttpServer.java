@@ -1,6 +1,7 @@
 package io.annealdb.data.http;
 
 import com.codahale.metrics.MetricRegistry;
+import com.google.common.primitives.Ints;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.annealdb.data.account.Accounts;
 import io.annealdb.data.http.console.Console;
@@ -56,6 +57,14 @@ public final class HttpServer implements AutoCloseable {
     private static final long BEGUN_HEADER_BYTES_MAX =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
+    /** Of long headers that connections which are kept alive have had. */
+    static final long KEPT_HEADER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 128;
+
+    /** Heap of an idle connection; all of them may take a quarter. */
+    private static final int CONNECTION_BYTES = 4 << 10;
+
+    private static final int TLS_CONNECTION_BYTES = 16 << 10;
+
     /** When there are as many connections as there may be, those that do nothing make room. */
     private static final long FULL_IDLE_MS = 10_000;
 
@@ -85,11 +94,14 @@ public final class HttpServer implements AutoCloseable {
     private final Server server;
     private final ServerConnector connector;
     private final QueryLine queries;
+    private final StalledBodies stalled;
 
-    private HttpServer(Server server, ServerConnector connector, QueryLine queries) {
+    private HttpServer(
+            Server server, ServerConnector connector, QueryLine queries, BodyBudget bodies) {
         this.server = server;
         this.connector = connector;
         this.queries = queries;
+        this.stalled = new StalledBodies(connector, bodies);
     }
 
     /**
@@ -127,6 +139,7 @@ public final class HttpServer implements AutoCloseable {
         RequestThreads threads = new RequestThreads(config.threadsMax());
         QueryLine queries =
                 new QueryLine(config.queriesAtOnceMax(), suspendedMax(config), config.threadsMax());
+        BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
         Server server = new Server(threads);
         ServerConnector connector = new ServerConnector(server, 1, 1, protocols(config));
         connector.setHost(config.bind().getHostString());
@@ -135,7 +148,7 @@ public final class HttpServer implements AutoCloseable {
         connector.setAcceptQueueSize(ACCEPT_QUEUE);
         server.addConnector(connector);
         NetworkConnectionLimit connections =
-                new NetworkConnectionLimit(connectionsMax(config.limits()), server);
+                new NetworkConnectionLimit(connectionsMax(config), server);
         connections.setEndPointIdleTimeout(Math.min(FULL_IDLE_MS, config.idleTimeout().toMillis()));
         server.addBean(connections);
         Router router =
@@ -152,11 +165,12 @@ public final class HttpServer implements AutoCloseable {
                         clock,
                         nodeNumber,
                         queries,
+                        bodies,
                         threads);
         server.setHandler(new GracefulHandler(RequestCounts.around(router, metrics)));
         server.setErrorHandler(new MalformedRequests());
         server.setStopTimeout(CLOSE_MS);
-        HttpServer started = new HttpServer(server, connector, queries);
+        HttpServer started = new HttpServer(server, connector, queries, bodies);
         try {
             server.start();
         } catch (Exception e) {
@@ -174,15 +188,27 @@ public final class HttpServer implements AutoCloseable {
         return started;
     }
 
-    /** Clients that only connect must not take the descriptors that files and peers need. */
-    static int connectionsMax(HttpLimits limits) {
+    private static int connectionsMax(HttpConfig config) {
+        return connectionsMax(
+                config.limits(),
+                config.certificate().isPresent(),
+                Runtime.getRuntime().maxMemory());
+    }
+
+    /** Clients must take neither the descriptors that files and peers need, nor the heap. */
+    static int connectionsMax(HttpLimits limits, boolean tls, long heapBytes) {
         if (limits.connectionsMax() > 0) {
             return limits.connectionsMax();
         }
-        return ManagementFactory.getOperatingSystemMXBean()
-                        instanceof UnixOperatingSystemMXBean system
-                ? (int) Math.min(Integer.MAX_VALUE, system.getMaxFileDescriptorCount() / 2)
-                : Integer.MAX_VALUE;
+        long descriptors =
+                ManagementFactory.getOperatingSystemMXBean()
+                                instanceof UnixOperatingSystemMXBean system
+                        ? system.getMaxFileDescriptorCount()
+                        : Long.MAX_VALUE;
+        return Ints.saturatedCast(
+                Math.min(
+                        descriptors / 2,
+                        heapBytes / 4 / (tls ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)));
     }
 
     private static ConnectionFactory[] protocols(HttpConfig config) throws IOException {
@@ -190,9 +216,12 @@ public final class HttpServer implements AutoCloseable {
                 new HeaderGuard(
                         protocol(),
                         config.headerTimeout(),
-                        Math.max(1, connectionsMax(config.limits()) / 4 * 3),
+                        Math.max(1, connectionsMax(config) / 4 * 3),
                         BEGUN_HEADER_BYTES_MAX);
         http.setInputBufferSize(READ_BYTES);
+        KeptConnections kept = new KeptConnections(connectionsMax(config), KEPT_HEADER_BYTES_MAX);
+        http.getHttpConfiguration().addCustomizer(kept);
+        http.addEventListener(kept);
         if (config.certificate().isEmpty()) {
             return new ConnectionFactory[] {http};
         }
@@ -204,6 +233,7 @@ public final class HttpServer implements AutoCloseable {
     private static HttpConfiguration protocol() {
         HttpConfiguration protocol = new HttpConfiguration();
         protocol.setSendServerVersion(false);
+        protocol.setHeaderCacheSize(0); // 100 KB of heap for each connection that is kept alive
         protocol.setRequestHeaderSize(HEADER_BYTES_MAX);
         protocol.setResponseHeaderSize(REPLY_HEADER_BYTES_MAX);
         protocol.setUriCompliance(UriCompliance.LEGACY);
@@ -223,9 +253,10 @@ public final class HttpServer implements AutoCloseable {
             InstantSource clock,
             long nodeNumber,
             QueryLine queries,
+            BodyBudget bodies,
             Executor threads) {
         String version = ServerVersion.influx();
-        BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
+
         RowsBudget parsed = new RowsBudget(config.parsesAtOnceMax(), config.bodyBytesAtOnceMax());
         KnownSeries series = new KnownSeries(KNOWN_SERIES_BYTES_MAX);
         WriteEndpoint.Format lines =
@@ -318,9 +349,10 @@ public final class HttpServer implements AutoCloseable {
                 Math.max(0, Math.min(answers, config.threadsMax()) - config.queriesAtOnceMax());
     }
 
-    /** Frees the turns of queries whose clients do not read, or have gone; call it periodically. */
+    /** Frees what clients hold that do not read or send, or have gone; call it once a second. */
     public void checkClients() {
         queries.checkClients();
+        stalled.check();
     }
 
     /** How many requests have come since the start, whatever they ask for. */

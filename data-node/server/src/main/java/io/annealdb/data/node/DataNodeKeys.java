@@ -127,7 +127,7 @@ public final class DataNodeKeys {
                             ValueKind.COUNT,
                             "0",
                             "Connections open at once; more are not accepted. 0 is half of the files"
-                                    + " that the process may have open."),
+                                    + " that the process may have open, or fewer in a small heap."),
                     key(
                             "http",
                             "max-row-limit",

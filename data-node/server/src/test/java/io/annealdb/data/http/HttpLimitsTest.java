@@ -233,8 +233,10 @@ class HttpLimitsTest {
 
     @Test
     void connectionsLeaveDescriptorsToFilesUnlessTheirNumberIsSet() {
-        assertThat(HttpServer.connectionsMax(HttpLimits.NONE)).isPositive();
-        assertThat(HttpServer.connectionsMax(new HttpLimits(7, 0, 0, 0, Duration.ZERO)))
+        assertThat(HttpServer.connectionsMax(HttpLimits.NONE, false, Long.MAX_VALUE)).isPositive();
+        assertThat(HttpServer.connectionsMax(HttpLimits.NONE, false, 1 << 20)).isEqualTo(64);
+        assertThat(HttpServer.connectionsMax(HttpLimits.NONE, true, 1 << 20)).isEqualTo(16);
+        assertThat(HttpServer.connectionsMax(new HttpLimits(7, 0, 0, 0, Duration.ZERO), true, 0))
                 .isEqualTo(7);
     }
 

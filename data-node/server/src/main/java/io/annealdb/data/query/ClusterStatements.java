@@ -22,6 +22,12 @@ final class ClusterStatements {
      * @throws QueryException with InfluxDB's text if meta refuses, or if it does not answer
      */
     void execute(DatabaseStatement statement) {
+        // Each Telegraf sends that when it starts.
+        if (statement instanceof DatabaseStatement.CreateDatabase create
+                && create.policy() == null
+                && changes.isMade(image -> image.database(create.name()).isPresent())) {
+            return;
+        }
         changes.make(command(statement));
     }
 

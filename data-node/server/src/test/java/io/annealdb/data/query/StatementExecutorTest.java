@@ -15,6 +15,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
 import io.annealdb.proto.CreateRetentionPolicy;
+import io.annealdb.proto.DropDatabase;
 import io.annealdb.proto.DropUser;
 import io.annealdb.proto.MetaCommand;
 import io.annealdb.proto.RetentionPolicySpec;
@@ -154,6 +155,20 @@ class StatementExecutorTest {
                                 "SELECT v FROM m",
                                 new QueryRequest("", "", ReadMode.CLUSTER, false)),
                 "database name required");
+    }
+
+    @Test
+    void aDatabaseThatAnotherNodeHasDroppedIsCreatedAgain() throws Exception {
+        cluster.run("CREATE DATABASE db");
+        cluster.meta.execute(
+                MetaCommand.newBuilder()
+                        .setDropDatabase(DropDatabase.newBuilder().setName("db"))
+                        .build());
+        assertThat(cluster.image().database("db")).isPresent();
+
+        cluster.run("CREATE DATABASE db");
+
+        assertThat(cluster.meta.image(true).database("db")).isPresent();
     }
 
     @Test

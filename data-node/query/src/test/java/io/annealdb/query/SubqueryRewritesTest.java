@@ -171,6 +171,7 @@ class SubqueryRewritesTest {
                 "mean(x) | AND h = 'h1' GROUP BY d, time(100ns) | true",
                 "mean(x) | GROUP BY d, time(100ns) | false",
                 "mean(x) | GROUP BY h, time(130ns) | false",
+                "mean(x) | AND time < 11 GROUP BY h | false",
                 "max(x), h | GROUP BY d | false"
             })
     void shardsAggregateWhereTheOrderOfRowsDoesNotShow(

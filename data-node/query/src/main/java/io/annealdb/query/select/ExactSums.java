@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TimeRange;
+import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
@@ -24,13 +25,23 @@ final class ExactSums {
     /** Of the keys that are listed to find that out: some thousand series. */
     private static final int KEY_BYTES_MAX = 1 << 20;
 
+    /** Of less than this part of a shard group, rows are sent in about the time of a listing. */
+    private static final int SHORT_SHARE = 16;
+
     private ExactSums() {}
 
-    /** Whether that is known to be so. A lone series without GROUP BY is not worth the listing. */
+    /** Whether that is known to be so. */
     static boolean hold(OpenShards open, List<ShardSource> shards, Question.Totals question) {
-        return !question.what().tags().isEmpty()
+        return isWorthListing(shards.get(0).times(), question.what())
                 && hasBucketsWithinShardGroups(shards, question.what().times())
                 && hasOneSeriesAGroup(open, shards, question);
+    }
+
+    /** Without GROUP BY tags it could hold only of a single series, which gains little. */
+    private static boolean isWorthListing(TimeRange shardGroup, Aggregation what) {
+        double read = (double) what.lastTime() - what.firstTime();
+        return !what.tags().isEmpty()
+                && read * SHORT_SHARE >= (double) shardGroup.end() - shardGroup.start();
     }
 
     private static boolean hasBucketsWithinShardGroups(List<ShardSource> shards, ReadTimes times) {

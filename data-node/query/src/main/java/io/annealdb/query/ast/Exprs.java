@@ -37,6 +37,14 @@ public final class Exprs {
         return ImmutableSet.copyOf(Iterables.filter(terms(expr), Expr.VarRef.class)).asList();
     }
 
+    /** Both conditions; null stands for one that is always met. */
+    public static Expr and(Expr one, Expr other) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return new Expr.Binary(Operator.AND, one, other);
+    }
+
     /** With each term replaced, after its parts. */
     public static Expr rewrite(Expr expr, UnaryOperator<Expr> replace) {
         if (expr instanceof Expr.Paren paren) {

@@ -55,38 +55,24 @@ public record CompiledSelect(
      * @param bounded whether the answer begins with the range, not with the first value
      */
     CompiledSelect within(long min, long max, boolean bounded) {
-        return new CompiledSelect(
-                fields,
-                into,
-                timeName,
-                condition,
-                bounded,
-                min,
-                max,
-                buckets,
-                dimensions,
-                fill,
-                ascending,
-                limit,
-                rowOffset,
-                seriesLimit,
-                seriesOffset,
-                aggregates,
-                lookback,
-                earliest,
-                latest);
+        return copy(condition, bounded, min, max, limit);
     }
 
     /** The same with another condition and LIMIT. */
     CompiledSelect narrowed(Expr newCondition, long newLimit) {
+        return copy(newCondition, lowerBound, minTime, maxTime, newLimit);
+    }
+
+    private CompiledSelect copy(
+            Expr newCondition, boolean bounded, long min, long max, long newLimit) {
         return new CompiledSelect(
                 fields,
                 into,
                 timeName,
                 newCondition,
-                lowerBound,
-                minTime,
-                maxTime,
+                bounded,
+                min,
+                max,
                 buckets,
                 dimensions,
                 fill,

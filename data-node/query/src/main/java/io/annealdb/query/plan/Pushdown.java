@@ -73,7 +73,7 @@ public final class Pushdown {
                 return select;
             }
             Pushdown pushdown = new Pushdown(outerFields, inner, formulas, takesLimit);
-            condition = both(condition, pushdown.implied(outer.condition()));
+            condition = Exprs.and(condition, pushdown.implied(outer.condition()));
             takesLimit &= pushdown.complete;
         }
         return select.narrowed(condition, takesLimit ? outer.rowsNeeded() : select.limit());
@@ -94,14 +94,6 @@ public final class Pushdown {
         return true;
     }
 
-    /** Null stands for a condition that is always met, as in {@link CompiledSelect}. */
-    private static Expr both(Expr one, Expr other) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        return new Expr.Binary(Operator.AND, one, other);
-    }
-
     /**
      * A condition that the subquery's sources meet wherever its rows meet an outer one; or null.
      */
@@ -110,12 +102,12 @@ public final class Pushdown {
         if (!(expr instanceof Expr.Binary binary && binary.operator().logical())) {
             Expr pushed = expr instanceof Expr.Binary comparison ? comparison(comparison) : null;
             complete &= pushed != null;
-            return pushed != null && guarded ? both(pushed, guards(expr)) : pushed;
+            return pushed != null && guarded ? Exprs.and(pushed, guards(expr)) : pushed;
         }
         Expr left = implied(binary.left());
         Expr right = implied(binary.right());
         if (binary.operator() == Operator.AND) {
-            return both(left, right);
+            return Exprs.and(left, right);
         }
         return left == null || right == null ? null : new Expr.Binary(Operator.OR, left, right);
     }
@@ -142,10 +134,13 @@ public final class Pushdown {
         for (Expr.VarRef ref : Exprs.references(comparison)) {
             Expr formula = column(ref).orElse(null);
             if (Formulas.isTag(formula)) {
-                all = both(all, new Expr.Binary(Operator.NEQ, formula, new Expr.StringLiteral("")));
+                all =
+                        Exprs.and(
+                                all,
+                                new Expr.Binary(Operator.NEQ, formula, new Expr.StringLiteral("")));
             } else if (formula != null && !(formula instanceof Expr.VarRef)) {
                 Expr zeroIfFinite = new Expr.Binary(Operator.MUL, formula, zero);
-                all = both(all, new Expr.Binary(Operator.EQ, zeroIfFinite, zero));
+                all = Exprs.and(all, new Expr.Binary(Operator.EQ, zeroIfFinite, zero));
             }
         }
         return all;

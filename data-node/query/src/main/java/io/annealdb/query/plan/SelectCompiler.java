@@ -1,9 +1,9 @@
 package io.annealdb.query.plan;
 
 import com.google.common.collect.Iterables;
-import io.annealdb.points.Each;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
@@ -141,21 +141,17 @@ public final class SelectCompiler {
      * a subquery are what they are: a cast can only change the kind of their numbers.
      */
     private Expr normal(Expr expr) {
+        return Exprs.rewrite(expr, this::normalTerm);
+    }
+
+    private Expr normalTerm(Expr expr) {
         if (expr instanceof Expr.VarRef ref && ref.cast() != null && !ref.cast().numeric()) {
             return ofSubqueries ? new Expr.VarRef(ref.name()) : ref;
         }
         if (expr instanceof Expr.Distinct distinct) {
             return new Expr.Call("distinct", List.of(new Expr.VarRef(distinct.field())));
         }
-        if (expr instanceof Expr.Call call) {
-            return new Expr.Call(call.name(), Each.map(call.arguments(), this::normal));
-        }
-        if (expr instanceof Expr.Paren paren) {
-            return new Expr.Paren(normal(paren.inner()));
-        }
-        return expr instanceof Expr.Binary binary
-                ? new Expr.Binary(binary.operator(), normal(binary.left()), normal(binary.right()))
-                : expr;
+        return expr;
     }
 
     private List<Expr> dimensions() {

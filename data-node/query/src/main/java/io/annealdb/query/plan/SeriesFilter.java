@@ -3,6 +3,7 @@ package io.annealdb.query.plan;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.ast.Operator;
 import java.util.List;
 import java.util.Set;
@@ -62,12 +63,7 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
         if (condition != null
                 && unwrapped(condition) instanceof Expr.Binary both
                 && both.operator() == Operator.AND) {
-            Expr left = residual(both.left(), isField);
-            Expr right = residual(both.right(), isField);
-            if (left == null || right == null) {
-                return left == null ? right : left;
-            }
-            return new Expr.Binary(Operator.AND, left, right);
+            return Exprs.and(residual(both.left(), isField), residual(both.right(), isField));
         }
         return of(condition, isField).exact ? null : condition;
     }

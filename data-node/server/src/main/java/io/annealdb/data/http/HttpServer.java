@@ -371,6 +371,10 @@ public final class HttpServer implements AutoCloseable {
             finishRequests();
             connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
             server.stop();
+        } catch (TimeoutException e) {
+            // Jetty has stopped all the same. Near their limit, connections may get their long
+            // timeout back.
+            LOG.info("Connections that were still open after {} ms are closed.", CLOSE_MS);
         } catch (Exception e) {
             throw new IllegalStateException("the HTTP server does not stop: " + e.getMessage(), e);
         }

@@ -2,8 +2,9 @@ package io.annealdb.points;
 
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Settles rows of one batch that share series and timestamp: they become one row, field by field,
@@ -79,7 +80,7 @@ public final class DuplicateRows {
                 out.add(rows, row);
                 continue;
             }
-            Map<String, Source> fields = new LinkedHashMap<>();
+            SortedMap<String, Source> fields = new TreeMap<>();
             for (int at = row; at >= 0; at = laterOf[at]) {
                 if (taken.get(at) || !fit(rows, fields, at)) {
                     continue;
@@ -109,21 +110,19 @@ public final class DuplicateRows {
         return true;
     }
 
-    private static void addRow(Rows.Builder out, Rows rows, int first, Map<String, Source> fields) {
-        var sorted = fields.entrySet().stream().sorted(Map.Entry.comparingByKey()).toList();
+    private static void addRow(
+            Rows.Builder out, Rows rows, int first, SortedMap<String, Source> fields) {
         Shape shape =
                 new Shape(
-                        sorted.stream()
-                                .map(field -> field.getValue())
-                                .map(from -> rows.shape(from.row()).columns().get(from.column()))
-                                .toList());
+                        Each.map(
+                                fields.values(),
+                                from -> rows.shape(from.row()).columns().get(from.column())));
         out.row(
                 out.series(rows.series(first)),
                 rows.time(first),
                 out.shape(shape),
                 out.stamp(rows.stamp(first)));
-        for (var field : sorted) {
-            Source from = field.getValue();
+        for (Source from : fields.values()) {
             long bits = rows.bits(from.row(), from.column());
             boolean string = rows.shape(from.row()).type(from.column()) == FieldType.STRING;
             out.value(string ? out.text(rows.text(bits)) : bits);

@@ -1,5 +1,6 @@
 package io.annealdb.points;
 
+import io.annealdb.points.keyed.AppendOnlyTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * A batch of rows, column-wise and immutable: what a write, a hint, a log record, a cache and a
@@ -301,8 +301,7 @@ public final class Rows {
 
     /** Gathers rows; not for use by several threads. Tables are shared by content. */
     public static final class Builder {
-        private final Map<SeriesKey, Integer> seriesIndex = new HashMap<>();
-        private final List<SeriesKey> series = new ArrayList<>();
+        private final AppendOnlyTable<SeriesKey> series = new AppendOnlyTable<>();
         private final Map<Shape, Integer> shapeIndex = new HashMap<>();
         private final List<Shape> shapes = new ArrayList<>();
         private final Map<Stamp, Integer> stampIndex = new HashMap<>();
@@ -335,22 +334,26 @@ public final class Rows {
 
         /** Index of the series in the batch's table, entered if new. */
         public int series(SeriesKey key) {
-            return seriesIndex.computeIfAbsent(
-                    key,
-                    k -> {
-                        series.add(k);
-                        keyBytes += SERIES_BYTES + k.bytes().length;
-                        return series.size() - 1;
-                    });
+            int index = series.indexOf(key.hashCode(), null);
+            if (index >= 0 && !series.get(index).equals(key)) {
+                index = series.indexOf(key.hashCode(), key::equals);
+            }
+            if (index >= 0) {
+                return index;
+            }
+            series.add(key.hashCode(), key);
+            keyBytes += SERIES_BYTES + key.bytes().length;
+            return series.size() - 1;
         }
 
         public int shape(Shape shape) {
-            return shapeIndex.computeIfAbsent(
-                    shape,
-                    s -> {
-                        shapes.add(s);
-                        return shapes.size() - 1;
-                    });
+            Integer index = shapeIndex.get(shape);
+            if (index != null) {
+                return index;
+            }
+            shapeIndex.put(shape, shapes.size());
+            shapes.add(shape);
+            return shapes.size() - 1;
         }
 
         /** Stamps that ascend, as those of one series do, are not hashed. */
@@ -418,18 +421,12 @@ public final class Rows {
 
         /** Adds all rows of another batch. */
         public void add(Rows from) {
-            int[] seriesTo =
-                    IntStream.range(0, from.series.length)
-                            .map(i -> series(from.series[i]))
-                            .toArray();
-            int[] shapeTo =
-                    IntStream.range(0, from.shapes.length)
-                            .map(i -> shape(from.shapes[i]))
-                            .toArray();
-            int[] stampTo =
-                    IntStream.range(0, from.stamps.length)
-                            .map(i -> stamp(from.stamps[i]))
-                            .toArray();
+            int[] seriesTo = new int[from.series.length];
+            Arrays.setAll(seriesTo, i -> series(from.series[i]));
+            int[] shapeTo = new int[from.shapes.length];
+            Arrays.setAll(shapeTo, i -> shape(from.shapes[i]));
+            int[] stampTo = new int[from.stamps.length];
+            Arrays.setAll(stampTo, i -> stamp(from.stamps[i]));
             for (int row = 0; row < from.size; row++) {
                 row(
                         seriesTo[from.seriesOf[row]],
@@ -442,6 +439,16 @@ public final class Rows {
 
         private Builder values(Rows from, int row) {
             Shape shape = from.shape(row);
+            if (!shape.hasStrings()) {
+                if (values.length - valueCount < shape.size()) {
+                    values =
+                            Arrays.copyOf(
+                                    values, Math.max(2 * values.length, valueCount + shape.size()));
+                }
+                from.copyBits(row, shape.size(), values, valueCount);
+                valueCount += shape.size();
+                return this;
+            }
             for (int column = 0; column < shape.size(); column++) {
                 long bits = from.bits(row, column);
                 value(shape.type(column) == FieldType.STRING ? text(from.text(bits)) : bits);
@@ -476,9 +483,11 @@ public final class Rows {
         }
 
         public Rows build() {
+            SeriesKey[] keys = new SeriesKey[series.size()];
+            Arrays.setAll(keys, series::get);
             boolean oneStamp = stamps.size() <= 1;
             return new Rows(
-                    series.toArray(SeriesKey[]::new),
+                    keys,
                     shapes.toArray(Shape[]::new),
                     stamps.isEmpty() ? new Stamp[] {Stamp.NONE} : stamps.toArray(Stamp[]::new),
                     texts.toArray(byte[][]::new),

@@ -8,7 +8,7 @@ import java.util.Map;
  * Which fields a row has: names with their types, sorted by name, then type. Rows of one shape lie
  * beside each other in a log record and in a block, so that no value needs a mark "absent".
  */
-public record Shape(List<Column> columns) {
+public final class Shape {
     /** A field of a shape. */
     public record Column(String name, FieldType type) implements Comparable<Column> {
         @Override
@@ -32,16 +32,23 @@ public record Shape(List<Column> columns) {
         }
     }
 
-    public Shape {
-        columns = List.copyOf(columns);
+    private final List<Column> columns;
+    private final boolean hasStrings;
+    private int hash; // 0 until it is asked for
+
+    public Shape(List<Column> columns) {
+        this.columns = List.copyOf(columns);
         if (columns.isEmpty()) {
             throw new IllegalArgumentException("a shape needs at least one field");
         }
-        for (int i = 1; i < columns.size(); i++) {
-            if (columns.get(i - 1).compareTo(columns.get(i)) >= 0) {
+        boolean strings = false;
+        for (int i = 0; i < columns.size(); i++) {
+            if (i > 0 && columns.get(i - 1).compareTo(columns.get(i)) >= 0) {
                 throw new IllegalArgumentException("fields not sorted: " + columns);
             }
+            strings |= columns.get(i).type == FieldType.STRING;
         }
+        this.hasStrings = strings;
     }
 
     /**
@@ -51,6 +58,14 @@ public record Shape(List<Column> columns) {
      */
     public Shape sharing(Map<Column, Column> known) {
         return new Shape(Each.map(columns, column -> known.computeIfAbsent(column, own -> own)));
+    }
+
+    public List<Column> columns() {
+        return columns;
+    }
+
+    public boolean hasStrings() {
+        return hasStrings;
     }
 
     public int size() {
@@ -68,5 +83,25 @@ public record Shape(List<Column> columns) {
 
     public FieldType type(int column) {
         return columns.get(column).type();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other == this || other instanceof Shape shape && columns.equals(shape.columns);
+    }
+
+    @Override
+    public int hashCode() {
+        int known = hash;
+        if (known == 0) {
+            known = columns.hashCode();
+            hash = known;
+        }
+        return known;
+    }
+
+    @Override
+    public String toString() {
+        return "Shape[columns=" + columns + "]";
     }
 }

@@ -81,7 +81,7 @@ final class FastLine {
         }
         FieldSet set = lines.guessedFields(series);
         int p =
-                set == null || set.longestName() > NAME_BYTES_MAX
+                set == null || set.names().longestName() > NAME_BYTES_MAX
                         ? SLOW
                         : guessedFields(set, keyEnd + 1);
         if (p < 0) {
@@ -114,14 +114,15 @@ final class FastLine {
         long[] values = lines.values(set.size());
         int p = from;
         for (int field = 0; field < set.size(); field++) {
-            if (p > limit || !set.nameStands(field, body, p)) {
+            FieldName name = set.name(field);
+            if (p > limit || !name.isAt(body, p)) {
                 return SLOW;
             }
-            p += set.nameLength(field);
+            p += name.length();
             if (p > limit) {
                 return SLOW;
             }
-            FieldType expected = set.type(field);
+            FieldType expected = name.type();
             long word = Words.load(body, p);
             int digits = Words.digits(word);
             boolean few = digits > 0 && digits < Words.BYTES;
@@ -132,13 +133,18 @@ final class FastLine {
                 long fraction = Words.load(body, p + digits + 1);
                 int decimals = Words.digits(fraction);
                 if (decimals == 0 || decimals == Words.BYTES) {
-                    return SLOW;
+                    p = longNumber(p);
+                    if (p < 0) {
+                        return SLOW;
+                    }
+                    values[field] = bits;
+                } else {
+                    long mantissa =
+                            Words.number(word, digits) * WHOLE_POWERS[decimals]
+                                    + Words.number(fraction, decimals);
+                    values[field] = Double.doubleToRawLongBits(mantissa / POWERS[decimals]);
+                    p += digits + 1 + decimals;
                 }
-                long mantissa =
-                        Words.number(word, digits) * WHOLE_POWERS[decimals]
-                                + Words.number(fraction, decimals);
-                values[field] = Double.doubleToRawLongBits(mantissa / POWERS[decimals]);
-                p += digits + 1 + decimals;
             } else {
                 p = value(p);
                 if (p < 0 || type != expected) {

@@ -1,97 +1,76 @@
 package io.annealdb.points.line;
 
-import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The sets of fields that a body's lines have shown so far, and the shapes they lead to. */
 final class FieldSets {
-    /** The name of a row's time: no field is stored under it, and no tag. */
-    static final String TIME = "time";
+    private final KnownFieldNames known;
+    private final Map<Shape, Integer> shapes = new LinkedHashMap<>(); // with their indexes
+    private FieldSet[] slots = new FieldSet[32]; // by hash; null is free, as half of them are
+    private int count;
 
-    private final byte[] body;
-    private final Map<Long, List<FieldSet>> byHash = new HashMap<>();
-    private final Map<Shape, Integer> shapeIndex = new HashMap<>();
-    private final List<Shape> shapes = new ArrayList<>();
-    private final long seed;
-
-    FieldSets(byte[] body, long seed) {
-        this.body = body;
-        this.seed = seed;
+    FieldSets(KnownFieldNames known) {
+        this.known = known;
     }
 
     Shape[] shapes() {
-        return shapes.toArray(Shape[]::new);
+        return shapes.keySet().toArray(new Shape[shapes.size()]);
     }
 
-    /** The set of the fields whose raw names stand at those places; null if it leads to none. */
-    FieldSet find(int[] nameFrom, int[] nameTo, FieldType[] types, int count) {
-        long hash = seed;
-        for (int i = 0; i < count; i++) {
-            hash = RawHash.of(body, nameFrom[i], nameTo[i], hash + types[i].code());
+    /** The set of a line's fields, in its order; null if none of them is stored. */
+    FieldSet find(LineFields line) {
+        long hash = line.hashAll();
+        FieldSet met = slots[slotOf(hash)];
+        if (met != null && met.arrange(line)) {
+            return met;
         }
-        List<FieldSet> candidates = byHash.computeIfAbsent(hash, h -> new ArrayList<>(1));
-        for (FieldSet candidate : candidates) {
-            if (candidate.is(body, nameFrom, nameTo, types, count)) {
-                return candidate;
+        FieldNames earlier = known.get(hash);
+        if (earlier != null) {
+            FieldSet set = setOf(earlier, hash);
+            if (set.arrange(line)) {
+                return enter(set);
             }
         }
-        FieldSet made = make(nameFrom, nameTo, types, count);
-        if (made != null) {
-            candidates.add(made);
-        }
-        return made;
-    }
-
-    private FieldSet make(int[] nameFrom, int[] nameTo, FieldType[] types, int count) {
-        byte[][] names = new byte[count][];
-        SortedMap<String, Integer> lastOf = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-            names[i] = Arrays.copyOfRange(body, nameFrom[i], nameTo[i] + 1);
-            names[i][names[i].length - 1] = '=';
-            lastOf.put(unescaped(nameFrom[i], nameTo[i]), i);
-        }
-        lastOf.remove(TIME);
-        if (lastOf.isEmpty()) {
+        FieldNames names = FieldNames.of(line);
+        if (names == null) {
             return null;
         }
-        List<Shape.Column> shapeColumns = new ArrayList<>();
-        int[] columns = new int[count];
-        Arrays.fill(columns, -1);
-        for (Map.Entry<String, Integer> last : lastOf.entrySet()) {
-            int field = last.getValue();
-            columns[field] = shapeColumns.size();
-            shapeColumns.add(new Shape.Column(last.getKey(), types[field]));
+        if (!names.repeatsName()) {
+            known.put(hash, names);
         }
-        Shape shape = new Shape(shapeColumns);
-        Integer index = shapeIndex.putIfAbsent(shape, shapes.size());
-        if (index == null) {
-            index = shapes.size();
-            shapes.add(shape);
-        }
-        return new FieldSet(names, Arrays.copyOf(types, count), columns, shapes.get(index), index);
+        return enter(setOf(names, hash));
     }
 
-    private String unescaped(int from, int to) {
-        byte[] out = new byte[to - from];
-        int size = 0;
-        for (int i = from; i < to; i++) {
-            if (body[i] == '\\' && i + 1 < to && escapable(body[i + 1])) {
-                i++;
+    private FieldSet setOf(FieldNames names, long hash) {
+        return new FieldSet(names, hash, shapes.getOrDefault(names.shape(), shapes.size()));
+    }
+
+    private FieldSet enter(FieldSet set) {
+        shapes.put(set.names().shape(), set.shapeIndex());
+        if (2 * ++count > slots.length) {
+            grow();
+        }
+        slots[slotOf(set.hash())] = set;
+        return set;
+    }
+
+    private void grow() {
+        FieldSet[] old = slots;
+        slots = new FieldSet[2 * old.length];
+        for (FieldSet set : old) {
+            if (set != null) {
+                slots[slotOf(set.hash())] = set;
             }
-            out[size++] = body[i];
         }
-        return new String(out, 0, size, StandardCharsets.UTF_8);
     }
 
-    private static boolean escapable(byte c) {
-        return c == ',' || c == ' ' || c == '=' || c == '"';
+    private int slotOf(long hash) {
+        int slot = (int) hash & slots.length - 1;
+        while (slots[slot] != null && slots[slot].hash() != hash) {
+            slot = slot + 1 & slots.length - 1;
+        }
+        return slot;
     }
 }

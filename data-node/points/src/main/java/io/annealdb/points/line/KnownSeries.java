@@ -6,8 +6,12 @@ package io.annealdb.points.line;
  * thread.
  */
 public final class KnownSeries {
+    /** Sets of fields take this part of the heap for series, on top of it. */
+    private static final int FIELDS_PART = 8;
+
     private final long bytesMax;
     private volatile KeyMemory keys;
+    private volatile KnownFieldNames fields;
 
     /**
      * @param bytesMax heap that it may take before it forgets all and begins anew; a parse that is
@@ -27,6 +31,16 @@ public final class KnownSeries {
         if (known == null || known.bytes() > bytesMax) {
             known = new KeyMemory(seed);
             keys = known; // two parses may both begin anew: one of them is forgotten
+        }
+        return known;
+    }
+
+    /** As {@link #keys}. */
+    KnownFieldNames fields(long seed) {
+        KnownFieldNames known = fields;
+        if (known == null || known.isStale()) {
+            known = new KnownFieldNames(seed, bytesMax / FIELDS_PART);
+            fields = known;
         }
         return known;
     }

@@ -38,11 +38,8 @@ final class LineParser {
     private FieldSet lastSet;
 
     // fields of the line at hand
-    private int[] nameFrom = new int[16];
-    private int[] nameTo = new int[16];
-    private FieldType[] types = new FieldType[16];
+    private final LineFields fields;
     private long[] bits = new long[16];
-    private int fieldCount;
 
     /**
      * @param expectedBytes how many will be read, about
@@ -61,7 +58,9 @@ final class LineParser {
         this.scanner = new LineScanner(body);
         this.keys = new KeyScanner(body);
         this.known = known.keys(nowNanos);
-        this.fieldSets = new FieldSets(body, nowNanos);
+        KnownFieldNames names = known.fields(nowNanos);
+        this.fields = new LineFields(body, names.seed());
+        this.fieldSets = new FieldSets(names);
         this.rows = new RowColumns(16 + expectedBytes / 128, 16 + expectedBytes / 24);
     }
 
@@ -122,15 +121,10 @@ final class LineParser {
         }
         findFields(fieldsFrom, fieldsEnd, keyEnd - from);
         long time = parseTime(fieldsEnd, end);
-        for (int field = 0; field < fieldCount; field++) {
+        for (int field = 0; field < fields.size(); field++) {
             parseValue(field);
         }
-        add(
-                known.find(body, from, keyEnd),
-                from,
-                keyEnd,
-                time,
-                fieldSets.find(nameFrom, nameTo, types, fieldCount));
+        add(known.find(body, from, keyEnd), from, keyEnd, time, fieldSets.find(fields));
     }
 
     private static BadLineException keyTooLong(int bytes) {
@@ -139,7 +133,7 @@ final class LineParser {
 
     /** Notes where names and values of fields stand; a value's bits are its span for now. */
     private void findFields(int from, int end, int keyBytes) throws BadLineException {
-        fieldCount = 0;
+        fields.clear();
         int at = from;
         while (at < end) {
             int nameEnd = scanner.scanTo(at, end, (byte) '=');
@@ -212,18 +206,18 @@ final class LineParser {
             if (to - from < 2) {
                 throw new BadLineException("unbalanced quotes");
             }
-            types[field] = FieldType.STRING;
+            fields.setType(field, FieldType.STRING);
             bits[field] = Spans.of(from + 1, to - 1);
         } else if (first >= '0' && first <= '9' || first == '-' || first == '.') {
             if (body[to - 1] == 'i') {
-                types[field] = FieldType.INTEGER;
+                fields.setType(field, FieldType.INTEGER);
                 bits[field] = Numbers.parseInteger(body, from, to - 1);
             } else {
-                types[field] = FieldType.FLOAT;
+                fields.setType(field, FieldType.FLOAT);
                 bits[field] = Double.doubleToRawLongBits(Numbers.parseFloat(body, from, to));
             }
         } else {
-            types[field] = FieldType.BOOLEAN;
+            fields.setType(field, FieldType.BOOLEAN);
             bits[field] = Booleans.parse(body, from, to);
             if (bits[field] < 0) {
                 throw new BadLineException("invalid boolean");
@@ -257,7 +251,7 @@ final class LineParser {
     }
 
     void noFields() {
-        fieldCount = 0;
+        fields.clear();
     }
 
     /** Where the bits of the values of so many fields go, in the order of the line. */
@@ -269,23 +263,16 @@ final class LineParser {
     }
 
     void field(int from, int to, FieldType type, long value) {
-        if (fieldCount == types.length) {
-            int larger = fieldCount * 2;
-            nameFrom = Arrays.copyOf(nameFrom, larger);
-            nameTo = Arrays.copyOf(nameTo, larger);
-            types = Arrays.copyOf(types, larger);
+        int field = fields.size();
+        if (field == bits.length) {
+            bits = Arrays.copyOf(bits, field * 2);
         }
-        if (fieldCount == bits.length) {
-            bits = Arrays.copyOf(bits, fieldCount * 2);
-        }
-        nameFrom[fieldCount] = from;
-        nameTo[fieldCount] = to;
-        types[fieldCount] = type;
-        bits[fieldCount++] = value;
+        bits[field] = value;
+        fields.add(from, to, type);
     }
 
     FieldSet findFieldSet() {
-        return fieldSets.find(nameFrom, nameTo, types, fieldCount);
+        return fieldSets.find(fields);
     }
 
     /** Reads a key that is new; {@link #add} takes it from there. */
@@ -305,7 +292,7 @@ final class LineParser {
      * @param set null without a field that can be stored
      */
     void add(KeyMemory.Entry of, int keyFrom, int keyEnd, long time, FieldSet set) {
-        if (of == null && keys.hasTag(FieldSets.TIME)) {
+        if (of == null && keys.hasTag(FieldNames.TIME)) {
             refuse("invalid tag key: input tag", keys.key(keyFrom));
             return;
         }

@@ -35,7 +35,7 @@ final class RowColumns {
             times = Arrays.copyOf(times, larger);
             valuesAt = Arrays.copyOf(valuesAt, larger);
         }
-        int width = set.shape().size();
+        int width = set.names().shape().size();
         if (values.length - valueCount < width) {
             values = Arrays.copyOf(values, Math.max(values.length * 2, valueCount + width));
         }
@@ -44,7 +44,7 @@ final class RowColumns {
         times[size] = time;
         valuesAt[size++] = valueCount;
         set.place(bits, values, valueCount);
-        for (int column : set.textColumns()) {
+        for (int column : set.names().textColumns()) {
             long span = values[valueCount + column];
             values[valueCount + column] = text(body, Spans.from(span), Spans.to(span));
         }

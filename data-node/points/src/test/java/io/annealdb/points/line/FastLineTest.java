@@ -3,11 +3,16 @@ package io.annealdb.points.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.RowLines;
+import io.annealdb.points.Rows;
+import io.annealdb.points.Shape;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The fast way may take or leave a line, but never take it otherwise than the slow way. */
@@ -98,9 +103,11 @@ class FastLineTest {
 
     @Test
     void bothWaysAgreeOnEveryLine() {
-        KnownSeries known = new KnownSeries(4_000); // forgotten now and then
+        KnownSeries forgetful = new KnownSeries(4_000);
+        KnownSeries ample = new KnownSeries(1 << 26);
         for (int seed = 0; seed < 3_000; seed++) {
             Random random = new Random(seed);
+            KnownSeries known = seed % 2 == 0 ? forgetful : ample;
             StringBuilder text = new StringBuilder();
             for (int i = random.nextInt(1, 40); i > 0; i--) {
                 text.append(line(random, seed % 3 == 0 || random.nextInt(4) > 0)).append('\n');
@@ -116,6 +123,38 @@ class FastLineTest {
                     LineProtocol.parse(padded, padded.length, Precision.NANOSECOND, 42, known);
             assertThat(RowLines.of(parsed.rows())).as("seed %s", seed).isEqualTo(rows);
             assertThat(parsed.errors()).as("seed %s", seed).isEqualTo(errors);
+        }
+    }
+
+    @Test
+    void fieldsInAnyOrderShareOneShapeAcrossBodies() {
+        KnownSeries known = new KnownSeries(1 << 20);
+        Random random = new Random(1);
+        for (String all :
+                List.of("a=1;b=2i;c=\"x\";d\\ e=t;time=3;f=0.12345678901", "a=1;a=2i;a=3;b=4")) {
+            List<String> fields = Arrays.asList(all.split(";"));
+            Set<Shape> shapes = Collections.newSetFromMap(new IdentityHashMap<>());
+            for (int round = 0; round < 50; round++) {
+                StringBuilder text = new StringBuilder();
+                for (int line = 0; line < 10; line++) {
+                    Collections.swap(fields, 0, random.nextInt(fields.size()));
+                    text.append("m,host=")
+                            .append(line % 3)
+                            .append(' ')
+                            .append(String.join(",", fields))
+                            .append(" 1\n");
+                }
+                byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+                List<String> expected = new ArrayList<>();
+                oneByOne(body, expected, expected);
+                Rows rows =
+                        LineProtocol.parse(body, body.length, Precision.NANOSECOND, round, known)
+                                .rows();
+                assertThat(RowLines.of(rows)).isEqualTo(expected);
+                shapes.add(rows.shape(0));
+            }
+            boolean repeatsName = all.contains("a=3");
+            assertThat(shapes.size() > 1).isEqualTo(repeatsName);
         }
     }
 

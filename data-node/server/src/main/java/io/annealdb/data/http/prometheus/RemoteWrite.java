@@ -1,7 +1,6 @@
 package io.annealdb.data.http.prometheus;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.WireFormat;
 import io.annealdb.points.Rows;
 import io.annealdb.proto.prometheus.Series;
@@ -58,8 +57,7 @@ public final class RemoteWrite {
      * @throws UnsupportedMessageException if it is one of version 2
      */
     public static Samples samples(byte[] packed, int length, int bytesMax) {
-        CodedInputStream message =
-                CodedInputStream.newInstance(SnappyBlock.unpack(packed, length, bytesMax));
+        byte[] message = SnappyBlock.unpack(packed, length, bytesMax);
         try {
             return samples(message);
         } catch (IOException e) {
@@ -69,7 +67,9 @@ public final class RemoteWrite {
     }
 
     /** Series by series: the objects of a whole message take twenty times its size. */
-    private static Samples samples(CodedInputStream message) throws IOException {
+    private static Samples samples(byte[] bytes) throws IOException {
+        CodedInputStream message = CodedInputStream.newInstance(bytes);
+        FastSeries fast = new FastSeries(bytes);
         SampleRows rows = new SampleRows();
         int histograms = 0;
         for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
@@ -79,9 +79,13 @@ public final class RemoteWrite {
             }
             if (field == WriteRequest.SERIES_FIELD_NUMBER
                     && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-                Series series =
-                        message.readMessage(
-                                Series.parser(), ExtensionRegistryLite.getEmptyRegistry());
+                int length = message.readRawVarint32();
+                int from = message.getTotalBytesRead();
+                message.skipRawBytes(length);
+                if (fast.read(from, from + length, rows)) {
+                    continue;
+                }
+                Series series = Series.parser().parseFrom(bytes, from, length);
                 histograms += series.getUnknownFields().hasField(HISTOGRAMS) ? 1 : 0;
                 rows.add(series);
             } else if (!message.skipField(tag)) {

@@ -40,9 +40,9 @@ final class SampleRows {
             firstAmbiguous = ambiguous++ == 0 ? key : firstAmbiguous;
             return;
         }
-        int number = rows.series(key);
+
         for (Sample sample : series.getSamplesList()) {
-            add(number, sample);
+            add(key, sample.getTimeMs(), sample.getValue());
         }
     }
 
@@ -53,13 +53,12 @@ final class SampleRows {
                 .allMatch(tag -> read.tag(tag.getKey()).equals(tag.getValue()));
     }
 
-    private void add(int series, Sample sample) {
-        long millis = sample.getTimeMs();
+    void add(SeriesKey series, long millis, double value) {
         if (millis < Times.MIN / NS_PER_MS || millis > Times.MAX / NS_PER_MS) {
             outOfRange++;
-        } else if (Double.isFinite(sample.getValue())) {
-            rows.row(series, millis * NS_PER_MS, shape, stamp)
-                    .value(Double.doubleToRawLongBits(sample.getValue()));
+        } else if (Double.isFinite(value)) {
+            rows.row(rows.series(series), millis * NS_PER_MS, shape, stamp)
+                    .value(Double.doubleToRawLongBits(value));
         }
     }
 

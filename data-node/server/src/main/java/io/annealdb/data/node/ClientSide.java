@@ -21,6 +21,7 @@ import io.annealdb.data.subscriber.SubscribedWriter;
 import io.annealdb.meta.client.MetaService;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.time.ClusterTime;
+import io.annealdb.points.time.DistinctInstants;
 import io.annealdb.points.time.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -170,7 +171,7 @@ final class ClientSide {
                                         scheduler::execute,
                                         clock),
                                 repairs),
-                        clock,
+                        new DistinctInstants(clock),
                         parts.self().value());
         opened.keep(api::close);
         Scheduler.Task slowClients = scheduler.every(SLOW_CLIENTS_INTERVAL, api::checkClients);

@@ -18,6 +18,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -87,7 +88,24 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
     public WriteOutcome write(
             String database, String retentionPolicy, Rows rows, Consistency level) {
         String policy = named(database, retentionPolicy);
-        WriteOutcome outcome = points.write(database, policy, rows, level);
+        return forwardIfWritten(
+                points.write(database, policy, rows, level), database, policy, rows);
+    }
+
+    @Override
+    public Optional<CompletableFuture<WriteOutcome>> tryWrite(
+            String database, String retentionPolicy, Rows rows, Consistency level) {
+        String policy = named(database, retentionPolicy);
+        return points.tryWrite(database, policy, rows, level)
+                .map(
+                        write ->
+                                write.thenApply(
+                                        outcome ->
+                                                forwardIfWritten(outcome, database, policy, rows)));
+    }
+
+    private WriteOutcome forwardIfWritten(
+            WriteOutcome outcome, String database, String policy, Rows rows) {
         if (settings.enabled() && outcome instanceof WriteOutcome.Written) {
             forward(database, policy, rows);
         }

@@ -1,6 +1,7 @@
 package io.annealdb.data.write;
 
 import com.codahale.metrics.Timer;
+import com.google.common.collect.Iterables;
 import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.peer.PeerHealth;
@@ -14,6 +15,7 @@ import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.DuplicateRows;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.RowPieces;
 import io.annealdb.points.Rows;
@@ -24,9 +26,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -40,6 +44,9 @@ public final class ClusterPointsWriter implements PointsWriter {
      */
     private static final int PARTS_AT_ONCE = 256;
 
+    /** Each part of a write that does not block may take a thread. */
+    private static final int NON_BLOCKING_PARTS_MAX = 8;
+
     /** A stretch without a group needs one round; a group cut short by its neighbour another. */
     private static final int ENSURE_ROUNDS_MAX = 3;
 
@@ -48,6 +55,7 @@ public final class ClusterPointsWriter implements PointsWriter {
     private final ImageSpread spread;
     private final InstantSource clock;
     private final WriteMeans means;
+    private final GroupCommit small;
     private final Supplier<Optional<String>> refusal;
 
     /**
@@ -67,6 +75,7 @@ public final class ClusterPointsWriter implements PointsWriter {
         this.spread = spread;
         this.clock = clock;
         this.means = means;
+        this.small = new GroupCommit(means, clock, refusal);
     }
 
     @Override
@@ -81,16 +90,45 @@ public final class ClusterPointsWriter implements PointsWriter {
      */
     public CompletableFuture<WriteOutcome> submit(
             String database, String retentionPolicy, Rows rows, Consistency level) {
+        return counted(rows, () -> begin(database, retentionPolicy, rows, level));
+    }
+
+    /** Takes small writes to a few shards that this node knows. */
+    @Override
+    public Optional<CompletableFuture<WriteOutcome>> tryWrite(
+            String database, String retentionPolicy, Rows rows, Consistency level) {
+        Optional<DatabaseInfo> known = images.image().database(database);
+        Optional<RetentionPolicyInfo> policy = known.flatMap(db -> db.policy(retentionPolicy));
+        if (policy.isEmpty() || !GroupCommit.isFor(rows)) {
+            return Optional.empty();
+        }
+        Mapped mapped = ShardMapper.map(policy.get(), DuplicateRows.settle(rows), nowNanos());
+        if (!mapped.missing().isEmpty()
+                || mapped.parts().size() > NON_BLOCKING_PARTS_MAX
+                || !Iterables.all(mapped.parts(), small::batches)) {
+            return Optional.empty();
+        }
+        Function<Part, CompletableFuture<Result>> submit =
+                part -> small.submit(known.get().id(), part, level);
+        return Optional.of(counted(rows, () -> whenAll(Each.map(mapped.parts(), submit), mapped)));
+    }
+
+    private long nowNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(clock.millis());
+    }
+
+    private CompletableFuture<WriteOutcome> counted(
+            Rows rows, Callable<CompletableFuture<WriteOutcome>> write) {
         WriteCounters counters = means.counters();
         counters.requests().mark();
         counters.points().mark(rows.size());
         Timer.Context latency = counters.latency().time();
         CompletableFuture<WriteOutcome> outcome;
         try {
-            outcome = begin(database, retentionPolicy, rows, level);
+            outcome = write.call();
         } catch (MetaUnavailableException e) {
             outcome = done(new WriteOutcome.Unavailable(e.getMessage()));
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             outcome = done(new WriteOutcome.Unavailable("write failed: " + e));
         }
         return outcome.whenComplete(
@@ -142,7 +180,7 @@ public final class ClusterPointsWriter implements PointsWriter {
     private CompletableFuture<WriteOutcome> send(
             DatabaseInfo database, RetentionPolicyInfo policy, Rows rows, Consistency level)
             throws IOException {
-        long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        long now = nowNanos();
         Mapped mapped = ShardMapper.map(policy, rows, now);
         Optional<MetaUnavailableException> metaAway = Optional.empty();
         long groupsVersion = 0;
@@ -211,15 +249,25 @@ public final class ClusterPointsWriter implements PointsWriter {
         Semaphore turns = new Semaphore(PARTS_AT_ONCE);
         for (Part part : mapped.parts()) {
             turns.acquireUninterruptibly(); // each part ends within the write timeout
-            CompletableFuture<Result> result =
-                    PieceByPiece.isFor(part.rows())
-                            ? new PieceByPiece(means, part.shard(), databaseId, part.rows(), level)
-                                    .start(stamp)
-                            : new ShardFanOut(means, part.shard(), databaseId, part.rows(), level)
-                                    .start(stamp);
+            CompletableFuture<Result> result = start(databaseId, part, stamp, level);
             result.whenComplete((done, failure) -> turns.release());
             results.add(result);
         }
+        return whenAll(results, mapped);
+    }
+
+    private CompletableFuture<Result> start(
+            long databaseId, Part part, Stamp stamp, Consistency level) {
+        if (GroupCommit.isFor(part.rows())) {
+            return small.write(databaseId, part, level, stamp);
+        }
+        return PieceByPiece.isFor(part.rows())
+                ? new PieceByPiece(means, part.shard(), databaseId, part.rows(), level).start(stamp)
+                : new ShardFanOut(means, part.shard(), databaseId, part.rows(), level).start(stamp);
+    }
+
+    private CompletableFuture<WriteOutcome> whenAll(
+            List<CompletableFuture<Result>> results, Mapped mapped) {
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
                 .thenApply(none -> outcome(results, mapped.beyondRetention()));
     }
@@ -231,7 +279,7 @@ public final class ClusterPointsWriter implements PointsWriter {
             if (result instanceof Result.Failed failed) {
                 return new WriteOutcome.NotEnoughOwners(images.image().withNames(failed.message()));
             } else if (result instanceof Result.Acknowledged acknowledged) {
-                conflicts.addAll(acknowledged.conflicts());
+                acknowledged.conflicts().forEach(row -> conflicts.add(row.reason()));
             }
         }
         return new WriteOutcome.Written(conflicts, beyondRetention);

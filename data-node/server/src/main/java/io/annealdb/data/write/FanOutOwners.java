@@ -131,9 +131,12 @@ final class FanOutOwners {
         }
     }
 
-    /** Why rows were dropped, in InfluxDB's words. */
-    List<String> whyDropped() {
-        return dropped.stream().mapToObj(row -> conflicts.get(row).reason()).toList();
+    boolean anyRefused() {
+        return !conflicts.isEmpty();
+    }
+
+    List<RefusedRow> droppedRows() {
+        return dropped.isEmpty() ? List.of() : dropped.stream().mapToObj(conflicts::get).toList();
     }
 
     /** What is to be written down for an owner that has missed it. */

@@ -117,6 +117,10 @@ final class FanOutSender {
         return shadowed;
     }
 
+    int restamps() {
+        return restamps;
+    }
+
     /** Sends what the others get to owners that have come. */
     void sendToo(List<OwnerProgress> come) {
         write = toOwners(write.rows(), true);

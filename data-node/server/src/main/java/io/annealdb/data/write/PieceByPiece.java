@@ -6,6 +6,7 @@ import io.annealdb.image.ShardInfo;
 import io.annealdb.points.RowPieces;
 import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,8 @@ final class PieceByPiece {
     private final RowPieces pieces;
     private final Consistency level;
     private final HeldStamps stamps;
-    private final List<String> conflicts = new ArrayList<>();
+    private final List<RefusedRow> conflicts = new ArrayList<>();
+    private int rowsTaken;
 
     PieceByPiece(WriteMeans means, ShardInfo shard, long databaseId, Rows rows, Consistency level) {
         this.means = means;
@@ -53,15 +55,23 @@ final class PieceByPiece {
         try {
             while (pieces.hasNext()) {
                 Rows piece = pieces.next();
+                int offset = rowsTaken;
+                rowsTaken += piece.size();
                 long bytes = piece.heapBytes();
                 if (bytes <= ROW_HEAP_BYTES_MAX) {
                     new ShardFanOut(means, shard, databaseId, piece, level)
                             .start(stamp)
-                            .whenComplete((ended, failure) -> ended(stamp, ended, result));
+                            .whenComplete((ended, failure) -> ended(stamp, offset, ended, result));
                     return;
                 }
                 conflicts.add(
-                        "a point of " + bytes + " bytes, at most " + ROW_HEAP_BYTES_MAX + " fit");
+                        new RefusedRow(
+                                offset,
+                                "a point of "
+                                        + bytes
+                                        + " bytes, at most "
+                                        + ROW_HEAP_BYTES_MAX
+                                        + " fit"));
             }
             result.complete(new Result.Acknowledged(conflicts));
         } catch (RuntimeException | Error e) {
@@ -69,9 +79,11 @@ final class PieceByPiece {
         }
     }
 
-    private void ended(Stamp stamp, Result ended, CompletableFuture<Result> result) {
+    private void ended(Stamp stamp, int offset, Result ended, CompletableFuture<Result> result) {
         if (ended instanceof Result.Acknowledged acknowledged) {
-            conflicts.addAll(acknowledged.conflicts());
+            for (RefusedRow each : acknowledged.conflicts()) {
+                conflicts.add(new RefusedRow(offset + each.row(), each.reason()));
+            }
             next(stamp, result);
         } else {
             result.complete(ended);

@@ -10,6 +10,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.time.Scheduler;
+import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -46,9 +47,9 @@ final class ShardFanOut {
     /** What came of it. */
     sealed interface Result {
         /**
-         * @param conflicts InfluxDB's words for each row that no owner took
+         * @param conflicts the rows that no owner took
          */
-        record Acknowledged(List<String> conflicts) implements Result {}
+        record Acknowledged(List<RefusedRow> conflicts) implements Result {}
 
         record Failed(String message) implements Result {}
     }
@@ -73,6 +74,7 @@ final class ShardFanOut {
     private boolean late; // the time-out has come
     private Optional<Scheduler.Task> timer = Optional.empty();
     private Optional<Scheduler.Task> patience = Optional.empty(); // with this node's own copy
+    private boolean forOthers; // than the thread that starts it
     private boolean withoutOwn; // that is over
 
     ShardFanOut(WriteMeans means, ShardInfo shard, long databaseId, Rows rows, Consistency level) {
@@ -111,6 +113,29 @@ final class ShardFanOut {
         return result;
     }
 
+    /**
+     * The same where others wait for the {@link #result}: it comes in time even while this node's
+     * disk holds the caller.
+     */
+    void startForOthers(Stamp first) {
+        forOthers = true;
+        start(first);
+    }
+
+    /** What {@link #start} returns. */
+    CompletableFuture<Result> result() {
+        return result;
+    }
+
+    /**
+     * Without the lock: whether some rows have held up the others. One that an owner refuses waits
+     * for all owners; one that others keep overwriting is stamped again and again.
+     */
+    boolean wasContended() {
+        return events.locked(
+                () -> owners.all().size() > 1 && owners.anyRefused() || sender.restamps() > 1);
+    }
+
     /** Without the lock: nothing more is sent or kept, what owners may miss is left to a repair. */
     private void breakOff(Throwable fault) {
         LOG.error("A write to shard {} is broken off.", owners.shard().id(), fault);
@@ -140,7 +165,7 @@ final class ShardFanOut {
 
     /** Looks at what is known now: mends, concludes, keeps late misses. */
     private void proceed() {
-        if (sender.isSendingToEach()) {
+        if (sender.isSendingToEach() && !(late && forOthers)) {
             return;
         }
         sender.resendRefused();
@@ -286,7 +311,7 @@ final class ShardFanOut {
         kept.forEach(miss -> miss.owner().kept());
         Result answer =
                 allNoted && enough
-                        ? new Result.Acknowledged(owners.whyDropped())
+                        ? new Result.Acknowledged(owners.droppedRows())
                         : new Result.Failed(
                                 owners.shortfall()
                                         + (allNoted ? "" : "; what they miss could not be noted"));

@@ -207,10 +207,7 @@ class ShardFanOutTest extends FanOutScene {
         assertThat(result)
                 .isEqualTo(
                         new Result.Acknowledged(
-                                List.of(
-                                        "field type conflict: input field \"v\" on measurement"
-                                                + " \"m\" is type float, already exists as type"
-                                                + " integer")));
+                                List.of(RefusedRow.ofType(1, "v", "m", "float", "integer"))));
         assertThat(scene.kept).containsExactly(new KeptWrite(3, 1, false));
     }
 

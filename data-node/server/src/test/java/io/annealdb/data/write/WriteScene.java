@@ -202,7 +202,7 @@ final class WriteScene {
         moved = shard(2, nodes);
     }
 
-    private ShardInfo shard(long epoch, int... nodes) {
+    ShardInfo shard(long epoch, int... nodes) {
         List<Owner> owners =
                 IntStream.of(nodes)
                         .mapToObj(
@@ -228,10 +228,14 @@ final class WriteScene {
         return this;
     }
 
-    private static ReplicaStore storing() {
+    /** What happens while the coordinator stores rows itself. */
+    Runnable whileStoring = () -> {};
+
+    private ReplicaStore storing() {
         return new ReplicaStore() {
             @Override
             public ReplicaReply write(ShardWrite write) {
+                whileStoring.run();
                 return ReplicaReply.Stored.ALL;
             }
 

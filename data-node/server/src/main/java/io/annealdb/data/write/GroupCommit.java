@@ -1,0 +1,215 @@
+package io.annealdb.data.write;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import io.annealdb.data.write.ShardFanOut.Result;
+import io.annealdb.data.write.ShardMapper.Part;
+import io.annealdb.points.Rows;
+import io.annealdb.points.ShardId;
+import io.annealdb.points.Stamp;
+import io.annealdb.points.time.Scheduler;
+import io.annealdb.wire.ClientRequest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * While some small writes to a shard are in flight, those that follow at the same level gather in a
+ * {@link WriteBatch}. That is sent when one in flight is answered, when the next write does not fit
+ * in, or after {@link #DELAY_MAX}. It is stamped then: after each of its writes has begun, and
+ * before any is acknowledged, which is all that rules.md S3 needs.
+ *
+ * <p>Any thread may use it. Its futures never fail; callers count the heap of their rows until
+ * then.
+ */
+final class GroupCommit {
+    /** What a slow owner or disk adds at most to the writes after those that wait for it. */
+    static final Duration DELAY_MAX = Duration.ofMillis(10);
+
+    /**
+     * So many callers that may block send their own rows: a batch costs a timer, and waking a
+     * thread.
+     */
+    static final int DIRECT_MAX = 4;
+
+    /** Of batches that have a thread, or are about to: each may wait for this node's disk. */
+    static final int SENDERS_MAX = 64;
+
+    /** The small writes of one shard and level; it exists while any is not answered. */
+    private static final class Lane {
+        private final ShardId shard;
+        private final long databaseId;
+        private final Consistency level;
+        private int writes;
+        private Gathering gathering; // null while no write waits
+
+        Lane(ShardId shard, long databaseId, Consistency level) {
+            this.shard = shard;
+            this.databaseId = databaseId;
+            this.level = level;
+        }
+    }
+
+    /**
+     * @param send logs under the request id of the first write
+     */
+    private record Gathering(WriteBatch batch, Runnable send, Scheduler.Task timer) {}
+
+    private final WriteMeans means;
+    private final Supplier<Optional<String>> refusal;
+    private final ContendedShards contended;
+    private final AtomicInteger senders = new AtomicInteger();
+
+    /** Guarded by this, as each lane is. */
+    private final Table<Consistency, ShardId, Lane> lanes = HashBasedTable.create();
+
+    /**
+     * @param refusal why this node coordinates no write; may block
+     */
+    GroupCommit(WriteMeans means, InstantSource clock, Supplier<Optional<String>> refusal) {
+        this.means = means;
+        this.refusal = refusal;
+        this.contended = new ContendedShards(clock);
+    }
+
+    static boolean isFor(Rows rows) {
+        return rows.heapBytes() <= WriteBatch.HEAP_BYTES_MAX / 2;
+    }
+
+    /** Whether a small write may go into a batch at the moment. */
+    boolean batches(Part part) {
+        return senders.get() < SENDERS_MAX && !contended.contains(part.shard().id());
+    }
+
+    /**
+     * For a caller that may wait for this node's disk.
+     *
+     * @param stamp under way; for rows that go into no batch
+     */
+    CompletableFuture<Result> write(long databaseId, Part part, Consistency level, Stamp stamp) {
+        Lane lane;
+        boolean direct = !batches(part);
+        synchronized (this) {
+            lane = enter(databaseId, part, level);
+            direct |= lane.writes <= DIRECT_MAX && lane.gathering == null;
+        }
+        if (!direct) {
+            return join(lane, part);
+        }
+        ShardFanOut fanOut = new ShardFanOut(means, part.shard(), databaseId, part.rows(), level);
+        CompletableFuture<Result> result = whenAnswered(fanOut, lane, 1);
+        fanOut.start(stamp);
+        return result;
+    }
+
+    /** For a caller that must not block, and a write that this {@link #batches}. */
+    CompletableFuture<Result> submit(long databaseId, Part part, Consistency level) {
+        return join(enter(databaseId, part, level), part);
+    }
+
+    private synchronized Lane enter(long databaseId, Part part, Consistency level) {
+        Lane lane = lanes.get(level, part.shard().id());
+        if (lane == null) {
+            lane = new Lane(part.shard().id(), databaseId, level);
+            lanes.put(level, lane.shard, lane);
+        }
+        lane.writes++;
+        return lane;
+    }
+
+    private CompletableFuture<Result> join(Lane lane, Part part) {
+        Optional<Runnable> due = Optional.empty();
+        try {
+            synchronized (this) {
+                if (lane.gathering != null && !lane.gathering.batch.accepts(part)) {
+                    due = take(lane);
+                }
+                if (lane.gathering == null) {
+                    lane.gathering = gather(lane, new WriteBatch(part.shard()));
+                }
+                WriteBatch batch = lane.gathering.batch;
+                CompletableFuture<Result> result = batch.add(part.rows());
+                if (batch.size() == lane.writes) { // none is in flight
+                    due = take(lane);
+                }
+                return result;
+            }
+        } finally {
+            due.ifPresent(means.scheduler()::execute);
+        }
+    }
+
+    private Gathering gather(Lane lane, WriteBatch batch) {
+        Scheduler.Task timer =
+                lane.writes == 1
+                        ? () -> {}
+                        : means.scheduler()
+                                .after(DELAY_MAX, () -> take(lane).ifPresent(Runnable::run));
+        senders.incrementAndGet();
+        return new Gathering(batch, ClientRequest.carried(() -> send(lane, batch)), timer);
+    }
+
+    /**
+     * @return sends what has gathered
+     */
+    private synchronized Optional<Runnable> take(Lane lane) {
+        Gathering taken = lane.gathering;
+        if (taken == null) {
+            return Optional.empty();
+        }
+        lane.gathering = null;
+        taken.timer.cancel();
+        return Optional.of(taken.send);
+    }
+
+    private void send(Lane lane, WriteBatch batch) {
+        try {
+            refusal.get().ifPresentOrElse(why -> fail(lane, batch, why), () -> start(lane, batch));
+        } catch (RuntimeException | Error e) {
+            fail(lane, batch, "write failed: " + e);
+        } finally {
+            senders.decrementAndGet();
+        }
+    }
+
+    private void start(Lane lane, WriteBatch batch) {
+        ShardFanOut fanOut =
+                new ShardFanOut(means, batch.shard(), lane.databaseId, batch.rows(), lane.level);
+        Stamp stamp = means.underWay().begin();
+        try {
+
+            whenAnswered(fanOut, lane, batch.size()).thenAccept(batch::complete);
+            fanOut.startForOthers(stamp);
+        } finally {
+            means.underWay().over(stamp);
+        }
+    }
+
+    private void fail(Lane lane, WriteBatch batch, String why) {
+        leave(lane, batch.size()).ifPresent(means.scheduler()::execute);
+        batch.complete(new Result.Failed(why));
+    }
+
+    /** To be called before its start, which does not return while this node's disk hangs. */
+    private CompletableFuture<Result> whenAnswered(ShardFanOut fanOut, Lane lane, int writes) {
+        return fanOut.result()
+                .whenComplete(
+                        (result, none) -> {
+                            if (fanOut.wasContended()) {
+                                contended.add(lane.shard);
+                            }
+                            leave(lane, writes).ifPresent(means.scheduler()::execute);
+                        });
+    }
+
+    private synchronized Optional<Runnable> leave(Lane lane, int writes) {
+        lane.writes -= writes;
+        if (lane.writes == 0) {
+            lanes.remove(lane.level, lane.shard);
+        }
+        return take(lane);
+    }
+}

@@ -105,6 +105,25 @@ public final class Accounts {
         }
     }
 
+    /**
+     * As {@link #of} without blocking, also in the checks: by this node's image, and a password
+     * that was compared before. Only {@link #of} can turn somebody away.
+     */
+    public Optional<Access> remembered(String user, String password, String authorization) {
+        if (!settings.enabled()) {
+            return Optional.of(Access.EVERYTHING);
+        }
+        if (!(Credentials.of(user, password, authorization).orElse(null)
+                instanceof Credentials.Password given)) {
+            return Optional.empty();
+        }
+        Optional<UserInfo> known =
+                cluster.image()
+                        .user(given.user())
+                        .filter(each -> passwords.hasAccepted(each.password(), given.password()));
+        return known.map(each -> new UserAccess(each, () -> known, () -> known));
+    }
+
     private UserInfo byPassword(Credentials.Password given, String address) {
         if (given.user().isEmpty()) {
             throw AccessRefusedException.unknown("username required");

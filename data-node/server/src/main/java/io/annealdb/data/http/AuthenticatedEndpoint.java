@@ -1,7 +1,10 @@
 package io.annealdb.data.http;
 
+import io.annealdb.data.account.Access;
 import io.annealdb.data.account.Accounts;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Lets only those through to an endpoint who say who they are, where that is wanted. */
 final class AuthenticatedEndpoint implements Endpoint {
@@ -22,5 +25,16 @@ final class AuthenticatedEndpoint implements Endpoint {
                         exchange.header("Authorization"),
                         exchange.sender()));
         endpoint.serve(exchange);
+    }
+
+    @Override
+    public Optional<CompletableFuture<Void>> tryServe(Exchange exchange, byte[] body) {
+        Optional<Access> access =
+                accounts.remembered(
+                        exchange.query().get("u"),
+                        exchange.query().get("p"),
+                        exchange.header("Authorization"));
+        access.ifPresent(exchange::admit);
+        return access.isPresent() ? endpoint.tryServe(exchange, body) : Optional.empty();
     }
 }

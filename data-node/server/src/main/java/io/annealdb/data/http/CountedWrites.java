@@ -2,7 +2,10 @@ package io.annealdb.data.http;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
+import io.annealdb.data.peer.PeerException;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Counts writes as their clients see them, so also those that reach no owner: of an unknown user or
@@ -26,10 +29,29 @@ final class CountedWrites implements Endpoint {
         try {
             writes.serve(exchange);
         } catch (RuntimeException e) {
-            if (!(e instanceof Refusal refusal && refusal.status() == 400)) {
-                failures.inc();
-            }
+            count(e);
             throw e;
+        }
+    }
+
+    @Override
+    public Optional<CompletableFuture<Void>> tryServe(Exchange exchange, byte[] body) {
+        return writes.tryServe(exchange, body)
+                .map(
+                        write -> {
+                            requests.inc();
+                            return write.whenComplete(
+                                    (none, failure) -> {
+                                        if (failure != null) {
+                                            count(PeerException.causeOf(failure));
+                                        }
+                                    });
+                        });
+    }
+
+    private void count(Throwable failure) {
+        if (!(failure instanceof Refusal refusal && refusal.status() == 400)) {
+            failures.inc();
         }
     }
 }

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.eclipse.jetty.http.HttpField;
@@ -29,7 +30,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.NanoTime;
 
-/** One request and the reply to it. For one thread. */
+/** One request and the reply to it. For one thread at a time. */
 final class Exchange {
     /** InfluxDB cuts the header there; the body says all. */
     private static final int ERROR_HEADER_CHARS_MAX = 1024;
@@ -43,6 +44,7 @@ final class Exchange {
     private final String id;
     private final Parameters query;
     private PacedBody body; // null until somebody reads it
+    private PrefetchedBody prefetched; // null unless an event loop has read of it
     private boolean passedOver;
     private Access access;
     private Function<AnswerBuffer, AnswerFormat> errorFormat;
@@ -119,9 +121,20 @@ final class Exchange {
 
     InputStream body() {
         if (body == null) {
-            body = new PacedBody(Request.asInputStream(request), NanoTime::now);
+            body =
+                    new PacedBody(
+                            prefetched == null
+                                    ? Request.asInputStream(request)
+                                    : prefetched.stream(),
+                            NanoTime::now);
         }
         return body;
+    }
+
+    /** The body, if all of it has arrived; {@link #body} still has it. Does not block. */
+    Optional<byte[]> prefetchBody() {
+        prefetched = new PrefetchedBody(request);
+        return prefetched.whole();
     }
 
     /** Calls a listener if the connection breaks while the request is served. */
@@ -156,9 +169,12 @@ final class Exchange {
             return;
         }
         InputStream rest = body();
-        byte[] unwanted = new byte[4096];
-        int passed = 0;
+        int passed = 1;
         try {
+            if (rest.read() < 0) {
+                return;
+            }
+            byte[] unwanted = new byte[4096];
             for (int read = 0; read >= 0; read = rest.read(unwanted)) {
                 passed += read;
                 if (passed > UNWANTED_BYTES_MAX) {
@@ -306,6 +322,13 @@ final class Exchange {
             }
         }
         return false;
+    }
+
+    /** Ends a request whose body is read with a 204. Does not block. */
+    void succeededWithoutContent() {
+        response.setStatus(204);
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
+        succeeded();
     }
 
     void succeeded() {

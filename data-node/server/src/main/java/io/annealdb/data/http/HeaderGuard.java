@@ -12,7 +12,6 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.slf4j.Logger;
@@ -28,6 +27,7 @@ final class HeaderGuard extends HttpConnectionFactory {
 
     private final Duration patience;
     private final long bytesMax;
+    private final EventLoops loops;
     private final Newcomers<Guarded> newcomers;
     private final HandshakeQueue handshakes =
             new HandshakeQueue(Runtime.getRuntime().availableProcessors());
@@ -38,9 +38,15 @@ final class HeaderGuard extends HttpConnectionFactory {
      * @param connectionsMax that wait for one; beyond it the oldest is closed
      * @param bytesMax of all headers that have begun; beyond it whoever sends more is closed
      */
-    HeaderGuard(HttpConfiguration protocol, Duration patience, int connectionsMax, long bytesMax) {
+    HeaderGuard(
+            HttpConfiguration protocol,
+            Duration patience,
+            int connectionsMax,
+            long bytesMax,
+            EventLoops loops) {
         super(protocol);
         this.patience = patience;
+        this.loops = loops;
         this.bytesMax = bytesMax;
         this.newcomers =
                 new Newcomers<>(connectionsMax, one -> one.refuse("too many wait to send one"));
@@ -53,7 +59,7 @@ final class HeaderGuard extends HttpConnectionFactory {
         return configure(connection, connector, endPoint);
     }
 
-    private final class Guarded extends HttpConnection {
+    private final class Guarded extends LoopConnection {
         private final Runnable handshake = this::answerHello;
         private long requests; // all guarded by this
         private long bytesBefore;
@@ -62,7 +68,7 @@ final class HeaderGuard extends HttpConnectionFactory {
         private boolean closed;
 
         Guarded(Connector connector, EndPoint endPoint) {
-            super(HeaderGuard.this.getHttpConfiguration(), connector, endPoint);
+            super(HeaderGuard.this.getHttpConfiguration(), connector, endPoint, loops);
         }
 
         @Override
@@ -96,6 +102,12 @@ final class HeaderGuard extends HttpConnectionFactory {
         }
 
         private void read() {
+            synchronized (this) {
+                if (getParser().isStart() && deadline.isEmpty()) {
+                    bytesBefore =
+                            getBytesIn(); // the last body may have been read after the last look
+                }
+            }
             super.onFillable();
             look();
         }

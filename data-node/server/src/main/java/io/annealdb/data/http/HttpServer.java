@@ -141,7 +141,9 @@ public final class HttpServer implements AutoCloseable {
                 new QueryLine(config.queriesAtOnceMax(), suspendedMax(config), config.threadsMax());
         BodyBudget bodies = new BodyBudget(config.bodyBytesAtOnceMax());
         Server server = new Server(threads);
-        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(config));
+        EventLoops loops = new EventLoops(Math.max(1, config.parsesAtOnceMax() / 2));
+        server.addBean(loops);
+        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(config, loops));
         connector.setHost(config.bind().getHostString());
         connector.setPort(config.bind().getPort());
         connector.setIdleTimeout(config.idleTimeout().toMillis());
@@ -211,13 +213,15 @@ public final class HttpServer implements AutoCloseable {
                         heapBytes / 4 / (tls ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)));
     }
 
-    private static ConnectionFactory[] protocols(HttpConfig config) throws IOException {
+    private static ConnectionFactory[] protocols(HttpConfig config, EventLoops loops)
+            throws IOException {
         HttpConnectionFactory http =
                 new HeaderGuard(
                         protocol(),
                         config.headerTimeout(),
                         Math.max(1, connectionsMax(config) / 4 * 3),
-                        BEGUN_HEADER_BYTES_MAX);
+                        BEGUN_HEADER_BYTES_MAX,
+                        loops);
         http.setInputBufferSize(READ_BYTES);
         KeptConnections kept = new KeptConnections(connectionsMax(config), KEPT_HEADER_BYTES_MAX);
         http.getHttpConfiguration().addCustomizer(kept);
@@ -306,9 +310,9 @@ public final class HttpServer implements AutoCloseable {
                         forPings.apply(new HealthEndpoint(version, health, cluster::metaTrouble)))
                 .read("/metrics", forPings.apply(new MetricsEndpoint(metrics, threads)))
                 .read("/debug/vars", forDebug.apply(new VarsEndpoint(statistics)))
-                .add("/write", POST, write.apply(WriteEndpoint::version1, lines))
+                .write("/write", write.apply(WriteEndpoint::version1, lines))
                 .add("/write/rows", POST, write.apply(WriteEndpoint::version1, rows))
-                .add("/api/v2/write", POST, write.apply(WriteEndpoint::version2, lines))
+                .write("/api/v2/write", write.apply(WriteEndpoint::version2, lines))
                 .add(
                         "/api/v1/prom/write",
                         POST,

@@ -1,13 +1,17 @@
 package io.annealdb.data.http;
 
 import io.annealdb.data.http.answer.ClientGoneException;
+import io.annealdb.data.peer.PeerException;
 import io.annealdb.meta.client.account.AccessRefusedException;
 import io.annealdb.wire.ClientRequest;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.QuietException;
@@ -37,6 +41,8 @@ final class Router extends Handler.Abstract {
     private final RequestIds ids;
     private final Map<String, Route> routes = new LinkedHashMap<>();
 
+    private final Map<String, Endpoint> writes = new HashMap<>();
+
     private record Route(Set<String> methods, Endpoint endpoint) {}
 
     Router(String version, RequestIds ids) {
@@ -49,6 +55,12 @@ final class Router extends Handler.Abstract {
         return add(path, READ, endpoint);
     }
 
+    /** For POST, by an endpoint that the {@link EventLoops} try with small bodies. */
+    Router write(String path, Endpoint endpoint) {
+        writes.put(path, endpoint);
+        return add(path, Set.of("POST"), endpoint);
+    }
+
     Router add(String path, Set<String> methods, Endpoint endpoint) {
         routes.put(path, new Route(new TreeSet<>(methods), endpoint));
         return this;
@@ -59,15 +71,76 @@ final class Router extends Handler.Abstract {
         response.getHeaders().put("X-Influxdb-Version", version);
         response.getHeaders().put("X-Influxdb-Build", "OSS");
         Exchange exchange = new Exchange(request, response, callback, idOf(request));
-        try (ClientRequest.Work work = ClientRequest.begin(exchange.id())) {
-            answer(exchange);
+        boolean smallWrite =
+                PrefetchedBody.isFor(request)
+                        && exchange.method().equals("POST")
+                        && writes.containsKey(exchange.path());
+        LoopConnection connection = LoopConnection.of(request);
+        Runnable end = connection.begin(smallWrite);
+        if (!EventLoops.inLoop()) {
+            answer(exchange, this::dispatch, end);
+        } else if (!smallWrite || !servesInLoop(exchange, connection, end)) {
+            connection.continueInPool(() -> answer(exchange, this::dispatch, end));
         }
         return true;
     }
 
-    private void answer(Exchange exchange) {
+    private boolean servesInLoop(Exchange exchange, LoopConnection connection, Runnable end) {
+        Optional<CompletableFuture<Void>> write = tryServe(exchange);
+        if (write.isEmpty()) {
+            return false;
+        }
+        addHeaders(exchange);
+        write.get()
+                .whenComplete(
+                        (none, failure) -> {
+                            if (failure == null) {
+                                connection.continueInLoop(
+                                        () -> {
+                                            end.run();
+                                            exchange.succeededWithoutContent();
+                                        });
+                            } else {
+                                connection.continueInPool(
+                                        () -> answer(exchange, same -> refuse(same, failure), end));
+                            }
+                        });
+        return true;
+    }
+
+    private Optional<CompletableFuture<Void>> tryServe(Exchange exchange) {
+        try (ClientRequest.Work work = ClientRequest.begin(exchange.id())) {
+            return exchange.prefetchBody()
+                    .flatMap(body -> writes.get(exchange.path()).tryServe(exchange, body));
+        } catch (Refusal | AccessRefusedException e) {
+            return Optional
+                    .empty(); // a thread asks meta first, and finds which refusal comes first
+        } catch (RuntimeException | Error e) {
+            return Optional.of(CompletableFuture.failedFuture(e));
+        }
+    }
+
+    private static void refuse(Exchange exchange, Throwable failure) {
+        if (!(PeerException.causeOf(failure) instanceof Refusal refusal)) {
+            throw new IllegalStateException(failure);
+        }
+        exchange.refuse(refusal);
+    }
+
+    private void answer(Exchange exchange, Endpoint endpoint, Runnable end) {
+        try (ClientRequest.Work work = ClientRequest.begin(exchange.id())) {
+            answer(exchange, endpoint);
+        } catch (RuntimeException
+                | Error e) { // in a task of the pool nobody else would end the request
+            exchange.failed(e);
+        } finally {
+            end.run();
+        }
+    }
+
+    private void answer(Exchange exchange, Endpoint endpoint) {
         try {
-            dispatch(exchange);
+            endpoint.serve(exchange);
             exchange.succeeded();
         } catch (IOException | ClientGoneException e) {
             // All other input and output is behind interfaces that do not throw these.
@@ -127,9 +200,7 @@ final class Router extends Handler.Abstract {
             exchange.reply(405, TEXT, "Method Not Allowed\n");
             return;
         }
-        exchange.setHeader("Request-Id", exchange.id());
-        exchange.setHeader("X-Request-Id", exchange.id());
-        allowOrigin(exchange);
+        addHeaders(exchange);
         if (options) {
             exchange.reply(200, "application/json");
             return;
@@ -152,6 +223,12 @@ final class Router extends Handler.Abstract {
             case NOT_ALLOWED -> new Refusal(403, refused.getMessage());
             case CANNOT_TELL -> new Refusal(503, refused.getMessage());
         };
+    }
+
+    private static void addHeaders(Exchange exchange) {
+        exchange.setHeader("Request-Id", exchange.id());
+        exchange.setHeader("X-Request-Id", exchange.id());
+        allowOrigin(exchange);
     }
 
     private static void allowOrigin(Exchange exchange) {

@@ -18,6 +18,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -146,6 +148,41 @@ final class WriteEndpoint implements Endpoint {
         }
     }
 
+    @Override
+    public Optional<CompletableFuture<Void>> tryServe(Exchange exchange, byte[] body) {
+        if (body.length > bodyBytesMax) {
+            return Optional.empty();
+        }
+        Timer.Context timed = writes.time();
+        Target to = target.apply(exchange.query());
+        exchange.access().checkWrite(to.database);
+        Consistency level = consistency(exchange.query().get("consistency"));
+        Iterator<ParsedLines> pieces = format.parse(body, body.length, to.precision, nowNanos());
+        ParsedLines lines = pieces.next();
+        if (pieces.hasNext()
+                || lines.rows().isEmpty()
+                || !lines.errors().isEmpty()
+                || !lines.refused().isEmpty()) {
+            return Optional.empty();
+        }
+        return points.tryWrite(to.database, to.retentionPolicy, lines.rows(), level)
+                .map(
+                        write ->
+                                write.thenAccept(
+                                        outcome -> {
+                                            timed.stop();
+                                            bytesRead.mark(body.length);
+                                            UnstoredLines unstored = new UnstoredLines();
+                                            check(outcome, unstored);
+                                            unstored.refuseIfAny();
+                                        }));
+    }
+
+    private long nowNanos() {
+        Instant time = clock.instant();
+        return time.getEpochSecond() * NS_PER_S + time.getNano();
+    }
+
     /**
      * @throws Refusal if no name is given, or none that meta knows
      */
@@ -167,10 +204,9 @@ final class WriteEndpoint implements Endpoint {
         RequestBody body = RequestBody.read(exchange, bodyBytesMax, bodies);
         try {
             bytesRead.mark(body.length());
-            Instant now = clock.instant();
-            long nowNanos = now.getEpochSecond() * NS_PER_S + now.getNano();
+
             Iterator<ParsedLines> pieces =
-                    format.parse(body.bytes(), body.length(), to.precision, nowNanos);
+                    format.parse(body.bytes(), body.length(), to.precision, nowNanos());
             while (pieces.hasNext()) {
                 try (RowsBudget.Held piece = parsed.parse(body.length(), pieces::next)) {
                     if (!pieces.hasNext()) {
@@ -181,7 +217,9 @@ final class WriteEndpoint implements Endpoint {
                     unstored.add(lines);
                     if (!lines.rows().isEmpty()) {
                         Consistency level = consistency(exchange.query().get("consistency"));
-                        store(lines, to, level, unstored);
+                        check(
+                                points.write(to.database, to.retentionPolicy, lines.rows(), level),
+                                unstored);
                     }
                 }
             }
@@ -199,8 +237,7 @@ final class WriteEndpoint implements Endpoint {
         }
     }
 
-    private void store(ParsedLines lines, Target to, Consistency level, UnstoredLines unstored) {
-        WriteOutcome outcome = points.write(to.database, to.retentionPolicy, lines.rows(), level);
+    private static void check(WriteOutcome outcome, UnstoredLines unstored) {
         if (outcome instanceof WriteOutcome.Written written) {
             unstored.add(written);
         } else if (outcome instanceof WriteOutcome.DatabaseNotFound missing) {

@@ -1,5 +1,8 @@
 package io.annealdb.data.http;
 
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,12 +23,31 @@ final class WriteLine {
         if (limits.writesAtOnceMax() == 0) {
             return endpoint;
         }
-        return exchange -> {
-            await();
-            try {
-                endpoint.serve(exchange);
-            } finally {
-                turns.release();
+        return new Endpoint() {
+            @Override
+            public void serve(Exchange exchange) throws IOException {
+                await();
+                try {
+                    endpoint.serve(exchange);
+                } finally {
+                    turns.release();
+                }
+            }
+
+            @Override
+            public Optional<CompletableFuture<Void>> tryServe(Exchange exchange, byte[] body) {
+                if (turns.hasQueuedThreads() || !turns.tryAcquire()) {
+                    return Optional.empty();
+                }
+                Optional<CompletableFuture<Void>> write = Optional.empty();
+                try {
+                    write = endpoint.tryServe(exchange, body);
+                } finally {
+                    if (write.isEmpty()) {
+                        turns.release();
+                    }
+                }
+                return write.map(begun -> begun.whenComplete((none, failure) -> turns.release()));
             }
         };
     }

@@ -54,6 +54,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -341,7 +342,28 @@ final class ServedApi
     public WriteOutcome write(
             String database, String retentionPolicy, Rows rows, Consistency level) {
         written.add(new Written(database, retentionPolicy, rows, level));
+        if (retentionPolicy.equals("slow")) {
+            slowPolicy.join();
+        }
         return outcome;
+    }
+
+    /** What writes that do not block wait for; null if none is taken. */
+    volatile CompletableFuture<Void> owners;
+
+    /** What blocking writes to the policy "slow" wait for. */
+    final CompletableFuture<Void> slowPolicy = new CompletableFuture<>();
+
+    final List<Rows> nonBlocking = new CopyOnWriteArrayList<>();
+
+    @Override
+    public Optional<CompletableFuture<WriteOutcome>> tryWrite(
+            String database, String retentionPolicy, Rows rows, Consistency level) {
+        if (owners == null || database(database).isEmpty()) {
+            return Optional.empty();
+        }
+        nonBlocking.add(rows);
+        return Optional.of(owners.thenApply(none -> outcome));
     }
 
     @Override

@@ -56,6 +56,11 @@ public final class PasswordMemory {
         return matches(PasswordHash.HIDDEN, user + '\0' + password, address);
     }
 
+    /** Whether it is remembered that the two match. */
+    public boolean hasAccepted(PasswordHash hash, String password) {
+        return Boolean.TRUE.equals(answers.getIfPresent(question(hash, password)));
+    }
+
     /** Whether it is remembered that the two do not match. */
     public boolean hasRefused(PasswordHash hash, String password) {
         return Boolean.FALSE.equals(answers.getIfPresent(question(hash, password)));

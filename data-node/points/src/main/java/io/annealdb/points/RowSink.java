@@ -14,7 +14,23 @@ public interface RowSink {
      */
     void take(SeriesColumns rows);
 
-    /** The row of a series that may be all that is needed of it. */
+    /** How the values of a series have to come; each piece is in order of time in any case. */
+    enum Order {
+        /** As whole rows, in order of time. */
+        ROWS,
+        /** Those of each field in order of time; a row's fields may be in different pieces. */
+        FIELDS,
+        ANY
+    }
+
+    default Order order() {
+        return Order.ROWS;
+    }
+
+    /**
+     * The row of a series that may be all that is needed of it; else the value of each field at
+     * that edge is.
+     */
     enum Edge {
         NONE,
         FIRST,

@@ -77,6 +77,14 @@ public record Aggregation(
                 calls, call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
     }
 
+    /** How a shard has to give the values of a series. */
+    RowSink.Order order() {
+        if (filtersRows() || !beside.isEmpty()) {
+            return RowSink.Order.ROWS;
+        }
+        return hasOnly(Aggregation::mergesInAnyOrder) ? RowSink.Order.ANY : RowSink.Order.FIELDS;
+    }
+
     /** Whether the states of all calls are of fixed size, with one result a bucket. */
     public boolean portable() {
         return hasOnly(call -> PORTABLE.contains(call.function()));

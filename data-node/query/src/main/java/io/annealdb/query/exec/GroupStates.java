@@ -51,6 +51,7 @@ final class GroupStates {
     private final Buckets buckets;
     private final BucketFinder finder;
     private final List<PartialAggregate> states = new ArrayList<>();
+    private final int[] withValues; // calls, of the run that is added
     private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
     /**
@@ -58,6 +59,7 @@ final class GroupStates {
      */
     GroupStates(Aggregation what, PickedRow beside) {
         this.what = what;
+        this.withValues = new int[what.calls().size()];
         this.hasColumnsBeside = !beside.columns().isEmpty();
         this.buckets = new Buckets(what.times().ascending());
         this.finder = new BucketFinder(what.times().buckets());
@@ -95,18 +97,28 @@ final class GroupStates {
     /** Takes in a run: its first columns are the arguments of the aggregates, in order. */
     void add(int group, SeriesColumns run) {
         ReadTimes times = what.times();
+        int calls = findCallsWithValues(run);
         int from = 0;
         while (from < run.size()) {
             long start = bucket(run.times()[from]);
             int to = times.interval() == 0 ? run.size() : endOfBucket(run.times(), from, start);
             int slot = buckets.slot(group, start);
-            for (int call = 0; call < states.size(); call++) {
-                if (states.get(call) != null) {
-                    add(call, slot, run, from, to);
-                }
+            for (int i = 0; i < calls; i++) {
+                add(withValues[i], slot, run, from, to);
             }
             from = to;
         }
+    }
+
+    /** A run may have one field of hundreds, and many buckets. */
+    private int findCallsWithValues(SeriesColumns run) {
+        int count = 0;
+        for (int call = 0; call < withValues.length; call++) {
+            if (states.get(call) != null && run.columns()[call].type() != null) {
+                withValues[count++] = call;
+            }
+        }
+        return count;
     }
 
     /** The rows of a bucket that are in the range of the aggregate; others see further back. */

@@ -83,6 +83,11 @@ final class TotalsScan {
                     }
 
                     @Override
+                    public Order order() {
+                        return what.order();
+                    }
+
+                    @Override
                     public Edge edge() {
                         return totals.edge();
                     }

@@ -109,7 +109,7 @@ final class MeanPartial implements PortablePartial {
     @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
         MeanPartial theirs = (MeanPartial) other;
-        if (otherSlot < theirs.counts.length) {
+        if (theirs.any(otherSlot)) {
             ensure(slot);
             if (floats) {
                 long count = theirs.counts[otherSlot];

@@ -49,6 +49,21 @@ final class SelectorPartial implements PortablePartial {
             addExtreme(slot, run, column.bits(), from, to);
             return;
         }
+        if (extreme || beside.ofSubquery()) {
+            addEach(slot, run, column, from, to);
+            return;
+        }
+        // The times of a stored series ascend or descend strictly.
+        int step = (run.times()[from] <= run.times()[to - 1]) == function.equals("first") ? 1 : -1;
+        for (int row = step > 0 ? from : to - 1; row >= from && row < to; row += step) {
+            if (column.has(row)) {
+                addEach(slot, run, column, row, row + 1);
+                return;
+            }
+        }
+    }
+
+    private void addEach(int slot, SeriesColumns run, Column column, int from, int to) {
         int picked = -1;
         for (int row = from; row < to; row++) {
             if (column.has(row)) {

@@ -292,7 +292,9 @@ public final class CacheRuns {
             Shape shape = cache.shape(rows.getKey());
             Feed feed = known.of(lanes, shape);
             if (!feed.isEmpty()) {
-                to.add(new CacheRun(cache, shape, feed, rows.getValue(), unique));
+                // Rows of one time in different runs still compete: each run is its own source.
+                boolean ownTimes = unique || isUnique(cache, rows.getValue(), 0);
+                to.add(new CacheRun(cache, shape, feed, rows.getValue(), ownTimes));
             }
         }
     }

@@ -19,7 +19,7 @@ public final class MergedRows {
     private static final int VALUES_MAX = 1 << 17;
 
     private static final int FIRST_ROWS = 64;
-    private static final int ABSENT = -1;
+    static final int ABSENT = -1;
 
     Shape.Column[] lanes = new Shape.Column[0];
     int size;

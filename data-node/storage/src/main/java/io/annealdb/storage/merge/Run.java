@@ -1,8 +1,10 @@
 package io.annealdb.storage.merge;
 
+import io.annealdb.points.Delete;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Stamp;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Rows of one series and one shape in order of time, then stamp: a block of a file, or what a cache
@@ -73,6 +75,19 @@ public abstract class Run {
 
     /** False unless that is known without loading it. */
     protected boolean hasOnlyStampsBelow(Stamp stamp) {
+        return false;
+    }
+
+    /** Whether one of the deletes of its series may hide some of it. */
+    final boolean isTouchedBy(List<Delete> deletes) {
+        for (int i = 0; i < deletes.size(); i++) {
+            Delete delete = deletes.get(i);
+            if (delete.minTime() <= maxTime
+                    && minTime <= delete.maxTime()
+                    && mayHaveStampBelow(delete.stamp())) {
+                return true;
+            }
+        }
         return false;
     }
 
@@ -199,6 +214,36 @@ public abstract class Run {
                 stamps[j] = kept;
             }
         }
+    }
+
+    /**
+     * Enters the stamps of the next rows of an open run into a table, and gives their numbers
+     * there.
+     */
+    final void enterStamps(int count, StampTable table, int[] numbers) {
+        openStamps();
+        for (int i = 0; i < count; i++) {
+            numbers[i] = table.add(stampTable.hlc(stamps[at + i]), stampTable.rest(stamps[at + i]));
+        }
+    }
+
+    /** Of an open run. */
+    final boolean hasTexts() {
+        for (byte[][] column : texts) {
+            if (column != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Of the strings in a row of an open run. */
+    final long textBytes(int row) {
+        long bytes = 0;
+        for (int place = 0; place < texts.length; place++) {
+            bytes += texts[place] == null ? 0 : texts[place][(int) bits[place][row]].length;
+        }
+        return bytes;
     }
 
     private static void reverse(long[] values, int size) {

@@ -1,5 +1,6 @@
 package io.annealdb.storage.merge;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Shape;
 import java.util.ArrayList;
@@ -26,10 +27,25 @@ public final class SeriesMerge {
     /** Shorter runs are gathered: a piece of its own would cost more than copying its rows. */
     private static final int ALONE_ROWS_MIN = 128;
 
+    /** Shorter stretches between the rows of other runs are merged with those. */
+    private static final int COPIED_ROWS_MIN = 32;
+
+    /** Where runs keep beginning, ending or competing after fewer rows, row by row is faster. */
+    private static final int INTERLEAVED_ROWS_MIN = 8;
+
+    private static final int PAUSE_STEPS = 32;
+
     private final MergedRows out;
     private final List<Run> pending = new ArrayList<>();
     private int nextPending;
     private final List<Run> active = new ArrayList<>();
+    private InterleavedRuns interleaved; // null until runs overlap
+    private int pause; // steps until that is tried again
+
+    /** How many runs were active when the next was found out; 0 after one was added. */
+    private int examined;
+
+    private boolean needsStamps;
     private List<Delete> deletes = List.of();
     private boolean ascending;
     private boolean withStamps;
@@ -136,7 +152,7 @@ public final class SeriesMerge {
                 key = smallestKey();
             }
             if (!active.isEmpty()) {
-                advance(key);
+                advance(key, (int) enough - out.size);
             }
         }
         return out.size > 0;
@@ -146,7 +162,7 @@ public final class SeriesMerge {
      * Takes the row of the smallest key, and with it those that follow in its run before any
      * other's.
      */
-    private void advance(long key) {
+    private void advance(long key, int rowsMax) {
         Run first = null;
         boolean bounded = nextPending < pending.size();
         long bound = bounded ? pending.get(nextPending).firstKey(ascending) : Long.MAX_VALUE;
@@ -159,13 +175,47 @@ public final class SeriesMerge {
                 bound = Math.min(bound, run.keys[run.at]);
             }
         }
+        int ahead = first.at + COPIED_ROWS_MIN;
+        if (active.size() > 1
+                && (ahead >= first.size || first.keys[ahead] >= bound)
+                && interleave(key, rowsMax)) {
+            return;
+        }
         boolean alone =
                 active.size() == 1 || first.at + 1 < first.size && first.keys[first.at + 1] < bound;
-        if (alone && first.unique && !touchedByDeletes(first)) {
+        if (alone && first.unique && !first.isTouchedBy(deletes)) {
             copy(first, bounded ? first.lowerBound(first.at, bound) : first.size);
         } else {
             mergeRow(key);
         }
+    }
+
+    /** False, and nothing is taken, where stamps may have to decide or it does not pay. */
+    private boolean interleave(long key, int rowsMax) {
+        if (pause > 0) {
+            pause--;
+            return false;
+        }
+        if (examined != active.size()) {
+            examined = active.size();
+            needsStamps =
+                    Iterables.any(
+                            active,
+                            run -> !run.unique || run.feed.isEmpty() || run.isTouchedBy(deletes));
+            interleaved = interleaved == null ? new InterleavedRuns(out, active) : interleaved;
+            interleaved.examine();
+        }
+        pause = PAUSE_STEPS;
+        if (needsStamps || interleaved.mayCompete() && mayConflict(key)) {
+            return false;
+        }
+        long lastKey =
+                nextPending < pending.size()
+                        ? pending.get(nextPending).firstKey(ascending) - 1
+                        : Long.MAX_VALUE;
+        int rows = interleaved.merge(lastKey, rowsMax, ascending, withStamps);
+        pause = rows < INTERLEAVED_ROWS_MIN ? PAUSE_STEPS : 0;
+        return rows > 0;
     }
 
     /**
@@ -212,6 +262,7 @@ public final class SeriesMerge {
         run.open(ascending, from, to);
         if (run.at < run.size) {
             active.add(run);
+            examined = 0;
         }
         return true;
     }
@@ -234,7 +285,7 @@ public final class SeriesMerge {
         return run.unique
                 && (nextPending + 1 == pending.size()
                         || pending.get(nextPending + 1).firstKey(ascending) > lastKey)
-                && !touchedByDeletes(run);
+                && !run.isTouchedBy(deletes);
     }
 
     private long smallestKey() {
@@ -246,27 +297,14 @@ public final class SeriesMerge {
         return key;
     }
 
-    private boolean touchedByDeletes(Run run) {
-        for (int i = 0; i < deletes.size(); i++) {
-            Delete delete = deletes.get(i);
-            if (delete.minTime() <= run.maxTime()
-                    && run.minTime() <= delete.maxTime()
-                    && run.mayHaveStampBelow(delete.stamp())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void copy(Run run, int until) {
         int count = fitting(run, Math.min(until - run.at, out.rowsMax - out.size));
         out.reserve(count);
         copyKeys(run.keys, run.at, out.times, out.size, count, ascending);
         int[] stampNumbers = null;
         if (withStamps) {
-            run.openStamps();
             stampNumbers = new int[count];
-            enterStamps(run, count, stampNumbers);
+            run.enterStamps(count, out.stamps, stampNumbers);
         }
         for (int lane = 0, place = 0; lane < out.lanes.length; lane++) {
             if (place < run.feed.size() && run.feed.lane(place) == lane) {
@@ -284,22 +322,13 @@ public final class SeriesMerge {
 
     /** How many of the run's next rows the piece takes before it has its share of strings. */
     private int fitting(Run run, int rows) {
-        long[] lengths = null;
-        for (int place = 0; place < run.feed.size(); place++) {
-            if (run.texts[place] != null) {
-                lengths = lengths == null ? new long[rows] : lengths;
-                for (int i = 0; i < rows; i++) {
-                    lengths[i] += run.texts[place][(int) run.bits[place][run.at + i]].length;
-                }
-            }
-        }
-        if (lengths == null) {
+        if (!run.hasTexts()) {
             return rows;
         }
         long bytes = out.textBytes;
         int count = 0;
         while (count < rows && bytes < MergedRows.TEXT_BYTES_MAX) {
-            bytes += lengths[count++];
+            bytes += run.textBytes(run.at + count++);
         }
         return count;
     }
@@ -312,13 +341,6 @@ public final class SeriesMerge {
             for (int i = 0; i < count; i++) {
                 times[to + i] = ~keys[at + i];
             }
-        }
-    }
-
-    private void enterStamps(Run run, int count, int[] numbers) {
-        for (int i = 0; i < count; i++) {
-            int stamp = run.stamps[run.at + i];
-            numbers[i] = out.stamps.add(run.stampTable.hlc(stamp), run.stampTable.rest(stamp));
         }
     }
 
@@ -356,7 +378,7 @@ public final class SeriesMerge {
         for (int i = active.size() - 1; i >= 0; i--) {
             Run run = active.get(i);
             while (run.at < run.size && run.keys[run.at] == key) {
-                any |= compete(run, row, time, byStamps || touchedByDeletes(run));
+                any |= compete(run, row, time, byStamps || run.isTouchedBy(deletes));
                 run.at++;
             }
             if (run.at == run.size) {

@@ -134,6 +134,24 @@ public final class ShardReads {
         return tallies;
     }
 
+    /** A sink that needs no whole rows gets the same values, and the same at either edge. */
+    public static void assertSameInEachOrder(ShardView view, ShardView.Scan scan) {
+        Tallies whole = new Tallies(false, RowSink.Edge.NONE);
+        view.scan(scan).forEachRemaining(whole::take);
+        for (RowSink.Order order : RowSink.Order.values()) {
+            for (RowSink.Edge edge : RowSink.Edge.values()) {
+                Tallies read =
+                        new Tallies(order == RowSink.Order.ANY, edge, order, scan.ascending());
+                view.parts(scan, 1).forEach(part -> part.read(read));
+                if (edge == RowSink.Edge.NONE) {
+                    assertThat(read.all()).as("%s", order).isEqualTo(whole.all());
+                } else {
+                    assertThat(read.at(edge)).as("%s %s", order, edge).isEqualTo(whole.at(edge));
+                }
+            }
+        }
+    }
+
     /** Of all fields and of the first alone, with and without blocks that the range cuts. */
     private static void assertEdges(ShardView view, List<String> all) {
         for (List<String> fields : List.of(all, all.subList(0, Math.min(1, all.size())))) {

@@ -15,9 +15,19 @@ import java.util.TreeMap;
 public final class Tallies implements RowSink {
     private final boolean summariesToo;
     private final Edge edge;
+    private final Order order;
+    private final boolean ascending;
+
     private final Map<SeriesKey, Map<Integer, Tally>> fields = new TreeMap<>();
 
     public Tallies(boolean summariesToo, Edge edge) {
+        this(summariesToo, edge, Order.ROWS, true);
+    }
+
+    /** Checks that values come in that order. */
+    Tallies(boolean summariesToo, Edge edge, Order order, boolean ascending) {
+        this.order = order;
+        this.ascending = ascending;
         this.summariesToo = summariesToo;
         this.edge = edge;
     }
@@ -99,6 +109,11 @@ public final class Tallies implements RowSink {
     }
 
     @Override
+    public Order order() {
+        return order;
+    }
+
+    @Override
     public Edge edge() {
         return edge;
     }
@@ -151,6 +166,13 @@ public final class Tallies implements RowSink {
     }
 
     private void add(SeriesKey series, int field, Tally tally) {
+        Tally before = fields.getOrDefault(series, Map.of()).get(field);
+        if (order == Order.FIELDS
+                && !summariesToo
+                && before != null
+                && before.lastTime < tally.firstTime != ascending) {
+            throw new AssertionError(tally + " comes after " + before);
+        }
         fields.computeIfAbsent(series, key -> new TreeMap<>()).merge(field, tally, Tally::plus);
     }
 

@@ -43,6 +43,11 @@ final class FieldsTaken implements RowSink {
     }
 
     @Override
+    public Order order() {
+        return sink.order();
+    }
+
+    @Override
     public Edge edge() {
         return sink.edge();
     }

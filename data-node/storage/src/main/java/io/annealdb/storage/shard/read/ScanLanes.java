@@ -26,6 +26,7 @@ final class ScanLanes {
     private final int[][] lanesOf;
 
     private final boolean plain;
+    private final boolean casts;
 
     /** What the scan wants of the numbers in some fields. */
     final LaneRanges ranges;
@@ -35,6 +36,7 @@ final class ScanLanes {
         this.lanesOf = lanesOf;
         this.ranges = ranges;
         this.plain = plain();
+        this.casts = !plain && Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
     }
 
     static ScanLanes of(ShardView.Scan scan, Map<String, Set<FieldType>> types) {
@@ -64,6 +66,11 @@ final class ScanLanes {
             }
         }
         return taken;
+    }
+
+    /** Whether a field has several lanes, of which one counts in each row. */
+    boolean casts() {
+        return casts;
     }
 
     boolean isEmpty() {

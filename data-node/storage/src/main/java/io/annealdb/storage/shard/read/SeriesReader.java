@@ -197,7 +197,15 @@ public final class SeriesReader {
             List<Delete> deletes,
             Wanted wanted,
             SeriesMerge.Shortcut shortcut) {
-        arrays.takeBack();
+        start(lanes, runs(lanes, id, cached, wanted), deletes, wanted, shortcut);
+    }
+
+    /** All that a series has in some lanes, not loaded. */
+    List<Run> runs(Shape.Column[] lanes, int id, Wanted wanted) {
+        return runs(lanes, id, cached(id, wanted), wanted);
+    }
+
+    private List<Run> runs(Shape.Column[] lanes, int id, List<CacheRuns> cached, Wanted wanted) {
         List<Run> runs = new ArrayList<>();
         places.find(id);
         for (int file = 0; file < files.length; file++) {
@@ -206,6 +214,17 @@ public final class SeriesReader {
         for (int i = 0; i < cached.size(); i++) {
             cached.get(i).addRuns(lanes, columns, runs);
         }
+        return runs;
+    }
+
+    /** Begins to merge some of the {@link #runs} of a series. */
+    void start(
+            Shape.Column[] lanes,
+            List<Run> runs,
+            List<Delete> deletes,
+            Wanted wanted,
+            SeriesMerge.Shortcut shortcut) {
+        arrays.takeBack();
         merge.start(
                 lanes,
                 runs,

@@ -1,0 +1,175 @@
+package io.annealdb.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.Delete;
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.RowSink;
+import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSummary;
+import io.annealdb.storage.testing.Fixture;
+import io.annealdb.storage.testing.ShardReads;
+import io.annealdb.storage.testing.TestOptions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Series whose rows have different fields, and so blocks that overlap in time. */
+class OptionalFieldsTest {
+    private static final List<String> FIELDS = List.of("a", "b", "c", "d");
+    private static final int ONE_OPTIONAL = 0;
+    private static final int A_FIELD_A_ROW = 1;
+    private static final int A_FIELD_A_WRITE = 2;
+    private static final int ALL_OPTIONAL = 3;
+
+    private Fixture fixture;
+    private Random random;
+
+    static LongStream seeds() {
+        return LongStream.range(0, 12);
+    }
+
+    private void open(long seed, int rowsPerBlock) throws IOException {
+        fixture = new Fixture(seed, new TestOptions().rowsPerBlock(rowsPerBlock).build());
+        random = fixture.random;
+    }
+
+    private static SeriesKey series(int kind) {
+        return SeriesKey.ofCanonical("cpu,host=h" + kind);
+    }
+
+    private void write(int kind, int from, int to, boolean otherType) throws IOException {
+        Rows.Builder rows = Rows.builder();
+        for (int time = from; time < to; time++) {
+            Map<String, FieldValue> fields = new TreeMap<>();
+            for (int field = 0; field < FIELDS.size(); field++) {
+                boolean present =
+                        switch (kind) {
+                            case ONE_OPTIONAL -> field != 1 || random.nextInt(3) == 0;
+                            case A_FIELD_A_ROW -> field == time % FIELDS.size();
+                            case A_FIELD_A_WRITE -> true;
+                            default -> random.nextBoolean();
+                        };
+                if (present) {
+                    fields.put(FIELDS.get(field), value(otherType && field == 0 ? 1 : field));
+                }
+                if (!fields.isEmpty() && (kind == A_FIELD_A_WRITE || field == FIELDS.size() - 1)) {
+                    rows.add(series(kind), time, fixture.rows.nextStamp(), fields);
+                    fields.clear();
+                }
+            }
+        }
+        fixture.store(rows.build());
+    }
+
+    private FieldValue value(int field) {
+        return switch (field) {
+            case 0 -> new FieldValue.FloatValue(random.nextDouble());
+            case 2 -> new FieldValue.StringValue("text " + random.nextInt(50));
+            default -> new FieldValue.IntegerValue(random.nextInt());
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void allReadsAgreeWithTheModel(long seed) throws IOException {
+        open(seed, seed % 2 == 0 ? 30 : 200);
+        for (int time = 0; time < 600; time += 200) {
+            for (int kind = ONE_OPTIONAL; kind <= ALL_OPTIONAL; kind++) {
+                write(kind, time, time + 200, false);
+                int late = time + random.nextInt(200);
+                switch (random.nextInt(6)) {
+                    case 0 -> write(kind, Math.max(0, late - 150), late, seed % 5 == 0);
+                    case 1 ->
+                            delete(
+                                    new Delete(
+                                            fixture.rows.anyStamp(),
+                                            new SeriesPredicate.SeriesIs(series(kind)),
+                                            late - 100,
+                                            late + 100));
+                    default -> {}
+                }
+            }
+            if (random.nextInt(3) > 0) {
+                fixture.shard.flush();
+            }
+            assertSameInEachOrder();
+        }
+        ShardReads.assertHolds(fixture.shard, fixture.model, FIELDS);
+        fixture.shard.compactFully();
+        ShardReads.assertHoldsValues(fixture.shard, fixture.model);
+        assertSameInEachOrder();
+    }
+
+    private void delete(Delete delete) throws IOException {
+        fixture.shard.store(delete);
+        fixture.model.store(delete);
+    }
+
+    private void assertSameInEachOrder() throws IOException {
+        try (ShardView view = fixture.shard.view()) {
+            for (List<String> fields : List.of(FIELDS, List.of("b", "a"))) {
+                ShardReads.assertSameInEachOrder(
+                        view,
+                        new ShardView.Scan(
+                                new SeriesPredicate.Every(),
+                                fields,
+                                random.nextInt(-100, 100),
+                                random.nextInt(150, 800),
+                                random.nextBoolean()));
+            }
+        }
+    }
+
+    @Test
+    void blocksThatOverlapAreTakenByTheirStatisticsAndOnlyTheLastForLastValues()
+            throws IOException {
+        open(1, 25);
+        write(A_FIELD_A_ROW, 0, 400, false);
+        fixture.shard.compactFully();
+
+        assertThat(offered(RowSink.Edge.NONE)).hasSize(16).containsOnly("summary");
+        assertThat(offered(RowSink.Edge.LAST)).hasSize(4).containsOnly("summary");
+    }
+
+    private List<String> offered(RowSink.Edge wanted) throws IOException {
+        List<String> offered = new ArrayList<>();
+        RowSink sink =
+                new RowSink() {
+                    @Override
+                    public boolean takes(SeriesSummary summary) {
+                        return offered.add("summary");
+                    }
+
+                    @Override
+                    public void take(SeriesColumns rows) {
+                        offered.add("rows");
+                    }
+
+                    @Override
+                    public Order order() {
+                        return Order.ANY;
+                    }
+
+                    @Override
+                    public Edge edge() {
+                        return wanted;
+                    }
+                };
+        try (ShardView view = fixture.shard.view()) {
+            view.parts(new ShardView.Scan(new SeriesPredicate.Every(), FIELDS, 0, 400, true), 1)
+                    .forEach(part -> part.read(sink));
+        }
+        return offered;
+    }
+}

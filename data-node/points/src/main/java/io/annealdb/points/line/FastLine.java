@@ -5,10 +5,11 @@ import io.annealdb.points.FieldType;
 import java.util.Arrays;
 
 /**
- * The fast way through a common line: no escapes, single spaces, a newline at its end. It guesses
- * the series and the fields from lines before and lets the bytes confirm it. Whatever is unusual,
- * wrong or near the end of the body it leaves to {@link LineScanner}, which alone says what is an
- * error: the fast way accepts only what that one would take, with the same meaning.
+ * The fast way through a common line: no escapes outside strings, single spaces, a newline at its
+ * end. It guesses the series and the fields from lines before and lets the bytes confirm it.
+ * Whatever is unusual, wrong or near the end of the body it leaves to {@link LineScanner}, which
+ * alone says what is an error: the fast way accepts only what that one would take, with the same
+ * meaning.
  */
 final class FastLine {
     private static final int SLOW = -1;
@@ -242,9 +243,11 @@ final class FastLine {
         for (int p = from; p < limit; p++) {
             byte c = body[p];
             if (c == '\\') {
-                return SLOW;
-            }
-            if (c == '"') {
+                byte escaped = body[++p];
+                if (escaped != '"' && escaped != '\\' && !Character.isLetter(escaped)) {
+                    return SLOW;
+                }
+            } else if (c == '"') {
                 type = FieldType.STRING;
                 bits = Spans.of(from, p);
                 return ends(body[p + 1]) ? p + 1 : SLOW;

@@ -155,10 +155,12 @@ public final class FieldTypes {
             measurements.put(interner.measurement(measurement), firstFields(columns));
             return;
         }
+        Map<String, Set<FieldType>> fields = fields(measurement);
         for (Shape.Column column : columns) {
-            Set<FieldType> types = types(measurement, column.name());
+            Set<FieldType> types = fields.get(column.name());
             if (types == null || !types.contains(column.type())) {
-                changing(measurement).put(column.name(), with(types, column.type()));
+                fields = changing(measurement);
+                fields.put(column.name(), with(types, column.type()));
             }
         }
     }
@@ -221,11 +223,12 @@ public final class FieldTypes {
         FieldTypes added = new FieldTypes(interner);
         for (int row : of.firstRows()) {
             String measurement = of.name(rows, row);
+            if (hasAll(measurement, rows.shape(row))) {
+                continue;
+            }
             RefusedRow found = conflict(row, measurement, rows.shape(row), added);
             if (found == null) {
-                if (!hasAll(measurement, rows.shape(row))) {
-                    added.add(measurement, rows.shape(row).columns());
-                }
+                added.add(measurement, rows.shape(row).columns());
             } else {
                 byPair.put(of.pair(rows, row), found);
             }
@@ -243,7 +246,7 @@ public final class FieldTypes {
     private boolean hasAll(String measurement, Shape shape) {
         Map<String, Set<FieldType>> fields = fields(measurement);
         for (Shape.Column column : shape.columns()) {
-            if (!fields.containsKey(column.name())) {
+            if (!fields.getOrDefault(column.name(), Set.of()).contains(column.type())) {
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 package io.annealdb.data.http.answer;
 
 import com.google.common.base.CharMatcher;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ public final class CsvAnswer implements AnswerFormat {
     private int lastStatement = -1;
     private long beforeStatement;
     private List<String> lastColumns = List.of();
-    private String nameAndTags = "";
+    private byte[] nameAndTags = {};
     private boolean timed;
 
     public CsvAnswer(AnswerBuffer out, Epoch epoch) {
@@ -67,7 +68,9 @@ public final class CsvAnswer implements AnswerFormat {
                         text.add(escaped(key) + '=' + escaped(value));
                     }
                 });
-        nameAndTags = quoted(name == null ? "" : name) + ',' + quoted(text.toString());
+        nameAndTags =
+                (quoted(name == null ? "" : name) + ',' + quoted(text.toString()))
+                        .getBytes(StandardCharsets.UTF_8);
         this.timed = timed;
     }
 
@@ -78,12 +81,16 @@ public final class CsvAnswer implements AnswerFormat {
 
     @Override
     public void row(Object[] values) {
-        out.putUtf8(nameAndTags);
+        out.put(nameAndTags, 0, nameAndTags.length);
         for (int i = 0; i < values.length; i++) {
             out.put(',');
             Object value = values[i];
             if (i == 0 && timed && value instanceof Long time) {
-                out.putAscii(Long.toString(epoch.count(time)));
+                out.putNumber(epoch.count(time));
+            } else if (value instanceof Long number) {
+                out.putNumber(number);
+            } else if (value instanceof Double number && GoNumbers.isPlainInJson(number)) {
+                GoNumbers.putJson(number, out);
             } else if (value instanceof Double number) {
                 out.putAscii(number(number));
             } else if (value != null) {

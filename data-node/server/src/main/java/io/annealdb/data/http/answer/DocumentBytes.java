@@ -59,11 +59,16 @@ public final class DocumentBytes {
 
     /** As {@link #put(int)}. */
     public void put(byte[] bytes) {
-        for (int from = 0; from < bytes.length; ) {
+        put(bytes, bytes.length);
+    }
+
+    /** The first so many. */
+    public void put(byte[] bytes, int length) {
+        for (int from = 0; from < length; ) {
             if (used == tail.length) {
                 makeRoom();
             }
-            int count = Math.min(bytes.length - from, tail.length - used);
+            int count = Math.min(length - from, tail.length - used);
             System.arraycopy(bytes, from, tail, used, count);
             used += count;
             from += count;

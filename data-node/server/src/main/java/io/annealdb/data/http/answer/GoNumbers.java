@@ -30,10 +30,12 @@ final class GoNumbers {
 
     /** As {@code encoding/json}: an exponent below 1e-6 and from 1e21 on. */
     static String json(double value) {
+        return isPlainInJson(value) ? plain(value) : scientific(value);
+    }
+
+    static boolean isPlainInJson(double value) {
         double size = Math.abs(value);
-        return size != 0 && (size < PLAIN_MIN || size >= PLAIN_END)
-                ? scientific(value)
-                : plain(value);
+        return size == 0 || size >= PLAIN_MIN && size < PLAIN_END;
     }
 
     /** As {@code strconv.FormatFloat(value, 'f', -1, 64)}: never an exponent. */

@@ -1,5 +1,6 @@
 package io.annealdb.data.http.answer;
 
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
@@ -8,16 +9,19 @@ import java.time.ZoneOffset;
  * of it in common: the same time, or another one of the same day. For one thread.
  */
 final class RowTime {
-    /** From the hour on, where there is no fraction. */
-    private static final int CLOCK_LENGTH = "00:00:00Z\"".length();
+    private static final int CLOCK_FROM = "[\"1970-01-01T".length();
+    private static final int CLOCK_TO = CLOCK_FROM + "00:00:00".length();
 
     private final Epoch epoch;
     private final TextBuffer text = new TextBuffer(64);
     private ZoneId zone;
     private long writtenNs;
 
-    /** The day whose date is written, with a clock behind it that can be set; else none. */
+    /** The local day whose date is written, and the zone's offset then, in seconds and as text. */
     private long writtenDay;
+
+    private int writtenOffset;
+    private String offsetText;
 
     RowTime(Epoch epoch) {
         this.epoch = epoch;
@@ -45,24 +49,43 @@ final class RowTime {
 
     private void show(long ns) {
         long seconds = Math.floorDiv(ns, Epoch.NS_PER_S);
-        long day = Math.floorDiv(seconds, Epoch.S_PER_DAY);
-        boolean whole = seconds * Epoch.NS_PER_S == ns;
-        if (whole && day == writtenDay) {
-            setClock((int) (seconds - day * Epoch.S_PER_DAY));
-            return;
+        int offset =
+                zone instanceof ZoneOffset fixed
+                        ? fixed.getTotalSeconds()
+                        : zone.getRules()
+                                .getOffset(Instant.ofEpochSecond(seconds))
+                                .getTotalSeconds();
+        long day = Math.floorDiv(seconds + offset, Epoch.S_PER_DAY);
+        if (day == writtenDay && offset == writtenOffset) {
+            setClock(
+                    (int) (seconds + offset - day * Epoch.S_PER_DAY),
+                    (int) (ns - seconds * Epoch.NS_PER_S));
+            text.putAscii(offsetText);
+        } else {
+            String whole = Epoch.rfc3339(ns, zone);
+            text.clear();
+            text.putAscii("[\"");
+            text.putAscii(whole);
+            writtenDay = day;
+            writtenOffset = offset;
+            offsetText = offset == 0 ? "Z" : whole.substring(whole.length() - "+00:00".length());
         }
-        text.clear();
-        text.putAscii("[\"");
-        text.putAscii(Epoch.rfc3339(ns, zone));
         text.put('"');
-        writtenDay = whole && zone.equals(ZoneOffset.UTC) ? day : Long.MIN_VALUE;
     }
 
-    private void setClock(int second) {
-        int at = text.size() - CLOCK_LENGTH;
-        set(at, second / 3600);
-        set(at + 3, second / 60 % 60);
-        set(at + 6, second % 60);
+    /** Ends the text with it. */
+    private void setClock(int second, int nanos) {
+        text.truncate(CLOCK_TO);
+        set(CLOCK_FROM, second / 3600);
+        set(CLOCK_FROM + 3, second / 60 % 60);
+        set(CLOCK_FROM + 6, second % 60);
+        if (nanos != 0) {
+            text.putNumber(Epoch.NS_PER_S + nanos); // with its leading zeros, after a 1
+            text.bytes()[CLOCK_TO] = '.';
+            while (text.bytes()[text.size() - 1] == '0') {
+                text.truncate(text.size() - 1);
+            }
+        }
     }
 
     private void set(int at, int number) {

@@ -52,6 +52,10 @@ class TextBuffer {
         size = 0;
     }
 
+    final void truncate(int length) {
+        size = length;
+    }
+
     /** Called when all room is taken: makes more. */
     protected void makeRoom() {
         held = Arrays.copyOf(held, held.length * 2);

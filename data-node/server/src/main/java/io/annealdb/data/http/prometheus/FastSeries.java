@@ -13,14 +13,12 @@ import java.util.Arrays;
  * generated parser; this takes only what that would take, with the same meaning. For one thread.
  */
 final class FastSeries {
-    private static final int LABEL = delimited(Series.LABELS_FIELD_NUMBER);
-    private static final int SAMPLE = delimited(Series.SAMPLES_FIELD_NUMBER);
+    static final int LABEL = delimited(Series.LABELS_FIELD_NUMBER);
+    static final int SAMPLE = delimited(Series.SAMPLES_FIELD_NUMBER);
     private static final int LABEL_NAME = delimited(Label.NAME_FIELD_NUMBER);
     private static final int LABEL_VALUE = delimited(Label.VALUE_FIELD_NUMBER);
-    private static final int VALUE =
-            WireCursor.tag(Sample.VALUE_FIELD_NUMBER, WireFormat.WIRETYPE_FIXED64);
-    private static final int TIME =
-            WireCursor.tag(Sample.TIME_MS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
+    static final int VALUE = WireCursor.tag(Sample.VALUE_FIELD_NUMBER, WireFormat.WIRETYPE_FIXED64);
+    static final int TIME = WireCursor.tag(Sample.TIME_MS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
 
     private final WireCursor series;
     private final WireCursor part;

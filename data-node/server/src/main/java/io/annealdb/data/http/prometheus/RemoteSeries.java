@@ -1,16 +1,20 @@
 package io.annealdb.data.http.prometheus;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.annealdb.data.http.answer.DocumentBytes;
+import io.annealdb.points.FieldType;
 import io.annealdb.proto.prometheus.Label;
 import io.annealdb.proto.prometheus.ReadResponse;
-import io.annealdb.proto.prometheus.Sample;
 import io.annealdb.proto.prometheus.SelectedSeries;
-import io.annealdb.proto.prometheus.Series;
 import io.annealdb.query.ResultSeries;
+import io.annealdb.query.RowBlock;
+import io.annealdb.query.StoredColumns;
+import io.annealdb.query.StoredRows;
+import io.annealdb.query.StoredRun;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,10 +32,19 @@ public final class RemoteSeries {
 
     private static final int VARINT_BITS = 7;
     private static final int VARINT_MORE = 1 << VARINT_BITS;
-    private static final int TAG_TYPE_BITS = 3;
+
+    private static final int BLOCK_ROWS = 1_024;
+    private static final int SAMPLE_BYTES_MAX = 32;
 
     private final long bytesMax;
     private final DocumentBytes bytes;
+    private final ByteBuffer scratch =
+            ByteBuffer.allocate(SAMPLE_BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
+
+    // Of the series that is added: its samples, and the time and the offset of the last.
+    private long count;
+    private long lastTime;
+    private int lastOffset;
 
     /**
      * @param bytesMax of the response before it is packed, about
@@ -81,46 +94,70 @@ public final class RemoteSeries {
                                         .setValue(value)
                                         .build()
                                         .toByteArray();
-                        putTag(Series.LABELS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+                        scratch.clear().put((byte) FastSeries.LABEL);
                         putVarint(label.length);
+                        bytes.put(scratch.array(), scratch.position());
                         bytes.put(label);
                     }
                 });
     }
 
     private long addSamples(Iterator<Object[]> rows) {
-        long count = 0;
-        long lastTime = 0;
-        int last = -1; // where the sample before begins
+        count = 0;
         while (rows.hasNext()) {
-            Object[] row = rows.next();
-            if (row[1] instanceof Number value) {
-                long time = Math.floorDiv((Long) row[0], NS_PER_MS);
-                if (last >= 0 && time == lastTime) {
-                    bytes.truncate(last);
-                } else {
-                    count++;
+            if (rows instanceof StoredRows stored) {
+                addSamples(stored.nextBlock(BLOCK_ROWS));
+            } else {
+                Object[] row = rows.next();
+                if (row[1] instanceof Number value) {
+                    addSample((Long) row[0], value.doubleValue());
                 }
-                last = bytes.size();
-                lastTime = time;
-                putSample(value.doubleValue(), time);
             }
         }
         return count;
     }
 
-    private void putSample(double value, long time) {
-        putTag(Series.SAMPLES_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-        putVarint(
-                CodedOutputStream.computeDoubleSize(Sample.VALUE_FIELD_NUMBER, value)
-                        + CodedOutputStream.computeInt64Size(Sample.TIME_MS_FIELD_NUMBER, time));
-        putTag(Sample.VALUE_FIELD_NUMBER, WireFormat.WIRETYPE_FIXED64);
-        long bits = Double.doubleToRawLongBits(value);
-        for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-            bytes.put((int) (bits >>> shift));
+    private void addSamples(RowBlock block) {
+        for (int i = 0; i < block.size(); i++) {
+            StoredRun run = block.runs()[i];
+            StoredColumns columns = run.columns();
+            if (columns.tags()[0] != null
+                    || columns.places()[0] < 0
+                    || !columns.types()[0].numeric()) {
+                continue;
+            }
+            int row = block.places()[i];
+            int index = row * run.width() + columns.places()[0];
+            if (run.present() == null || run.present()[index]) {
+                long bits = run.bits()[index];
+                addSample(
+                        run.times()[row],
+                        columns.types()[0] == FieldType.FLOAT
+                                ? Double.longBitsToDouble(bits)
+                                : bits);
+            }
         }
-        putTag(Sample.TIME_MS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
+    }
+
+    private void addSample(long ns, double value) {
+        long time = Math.floorDiv(ns, NS_PER_MS);
+        if (count > 0 && time == lastTime) {
+            bytes.truncate(lastOffset);
+        } else {
+            count++;
+        }
+        lastOffset = bytes.size();
+        lastTime = time;
+        putSample(value, time);
+    }
+
+    private void putSample(double value, long time) {
+        scratch.clear().put((byte) FastSeries.SAMPLE).put((byte) 0);
+        int content = scratch.position();
+        scratch.put((byte) FastSeries.VALUE).putDouble(value).put((byte) FastSeries.TIME);
         putVarint(time);
+        scratch.put(content - 1, (byte) (scratch.position() - content));
+        bytes.put(scratch.array(), scratch.position());
         if (bytes.size() > bytesMax) {
             throw new MessageTooLargeException();
         }
@@ -128,7 +165,7 @@ public final class RemoteSeries {
 
     /** Returns where its content begins. */
     private int beginMessage(int field) {
-        putTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        bytes.put(WireCursor.tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED));
         for (int at = 0; at < LENGTH_BYTES; at++) {
             bytes.put(0);
         }
@@ -145,16 +182,12 @@ public final class RemoteSeries {
         }
     }
 
-    private void putTag(int field, int type) {
-        putVarint(field << TAG_TYPE_BITS | type);
-    }
-
     private void putVarint(long value) {
         long rest = value;
         for (; rest >>> VARINT_BITS != 0; rest >>>= VARINT_BITS) {
-            bytes.put((int) rest | VARINT_MORE);
+            scratch.put((byte) (rest | VARINT_MORE));
         }
-        bytes.put((int) rest);
+        scratch.put((byte) rest);
     }
 
     /** Writes the response, packed. */

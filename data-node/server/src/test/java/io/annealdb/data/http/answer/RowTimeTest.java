@@ -10,11 +10,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RowTimeTest {
     private static final long[] STEPS = {
-        0, 1, 1_000_000_000L, 3_600_000_000_000L, 86_400_000_000_000L
+        0, 1, 1_000_000, 1_000_000_000L, 3_600_000_000_000L, 86_400_000_000_000L
     };
 
     @ParameterizedTest
-    @ValueSource(strings = {"Z", "Europe/Berlin"})
+    @ValueSource(strings = {"Z", "Europe/Berlin", "Europe/London", "America/St_Johns"})
     void eachTimeIsWholeWhateverCameBefore(String name) {
         ZoneId zone = ZoneId.of(name);
         Random random = new Random(1);

@@ -1,10 +1,6 @@
 package io.annealdb.data.http;
 
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -20,8 +16,6 @@ import org.eclipse.jetty.util.component.AbstractLifeCycle;
  *   {@link LoopConnection} is readable ─▶ loop: {@link Endpoint#tryServe} ─▶ owners ─▶ loop: 204
  *                                           └── would block, or is refused ──┴─▶ a thread of the pool
  * </pre>
- *
- * A loop's queue has one task for each of its connections at most.
  */
 final class EventLoops extends AbstractLifeCycle {
     /** So many small writes at once put the loops to use, for {@link #BUSY_NANOS} at least. */
@@ -32,41 +26,18 @@ final class EventLoops extends AbstractLifeCycle {
     /** Each has a buffer of Jetty's, and no thread that would bound their number. */
     static final int REQUESTS_MAX = 256;
 
-    private static final class LoopThread extends Thread {
-        LoopThread(Runnable work) {
-            super(work);
-            setName("http-loop-" + getId());
-        }
-    }
-
-    private final List<ThreadPoolExecutor> loops;
+    private final List<EventLoop> loops;
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicInteger smallWrites = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private volatile long busyUntil = NanoTime.now();
 
     EventLoops(int count) {
-        this.loops = Stream.generate(EventLoops::newLoop).limit(count).toList();
-    }
-
-    private static ThreadPoolExecutor newLoop() {
-        return new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedTransferQueue<>(),
-                LoopThread::new,
-                new ThreadPoolExecutor.DiscardPolicy());
-    }
-
-    /** Whether the caller is a loop, and so must not block. */
-    static boolean inLoop() {
-        return Thread.currentThread() instanceof LoopThread;
+        this.loops = Stream.generate(EventLoop::new).limit(count).toList();
     }
 
     /** For a new connection. */
-    Executor next() {
+    EventLoop next() {
         return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
     }
 
@@ -79,7 +50,7 @@ final class EventLoops extends AbstractLifeCycle {
         return requests.get() < REQUESTS_MAX;
     }
 
-    /** Counts a request that a loop has read, until it is answered or has a thread of the pool. */
+    /** Counts a request that has a buffer while no thread works for it. */
     void beginRequest() {
         requests.incrementAndGet();
     }
@@ -99,14 +70,13 @@ final class EventLoops extends AbstractLifeCycle {
         smallWrites.decrementAndGet();
     }
 
-    /** Under load the system may give no more threads. */
     @Override
     protected void doStart() {
-        loops.forEach(ThreadPoolExecutor::prestartCoreThread);
+        loops.forEach(EventLoop::start);
     }
 
     @Override
     protected void doStop() {
-        loops.forEach(ExecutorService::shutdown);
+        loops.forEach(EventLoop::stop);
     }
 }

@@ -17,10 +17,10 @@ import org.eclipse.jetty.util.thread.TryExecutor;
  */
 class LoopConnection extends HttpConnection {
     private final EventLoops loops;
-    private final Executor loop;
+    private final EventLoop loop;
     private final Callback readable =
             Callback.from(
-                    InvocationType.NON_BLOCKING, this::readInLoop, this::onFillInterestedFailed);
+                    InvocationType.NON_BLOCKING, this::queueRead, this::onFillInterestedFailed);
     private volatile boolean expectsSmallWrite;
 
     LoopConnection(
@@ -44,7 +44,7 @@ class LoopConnection extends HttpConnection {
      */
     Runnable begin(boolean smallWrite) {
         expectsSmallWrite = smallWrite;
-        if (EventLoops.inLoop()) {
+        if (EventLoop.isCurrent()) {
             loops.beginRequest();
         }
         if (!smallWrite) {
@@ -86,8 +86,8 @@ class LoopConnection extends HttpConnection {
         return new TryExecutor() {
             @Override
             public void execute(Runnable task) {
-                if (task == LoopConnection.this && usesLoop()) {
-                    readInLoop();
+                if (task == LoopConnection.this) {
+                    resume();
                 } else {
                     pool().execute(task);
                 }
@@ -104,8 +104,8 @@ class LoopConnection extends HttpConnection {
         return expectsSmallWrite && loops.isBusy();
     }
 
-    private void readInLoop() {
-        loop.execute(
+    private void queueRead() {
+        loop.executeRead(
                 () -> {
                     if (loops.hasRoom()) {
                         onFillable();
@@ -113,5 +113,12 @@ class LoopConnection extends HttpConnection {
                         pool().execute(this);
                     }
                 });
+    }
+
+    /** Jetty keeps the buffer of the last request until it has read again. */
+    private void resume() {
+        boolean inLoop = usesLoop() && loops.hasRoom();
+        loops.beginRequest();
+        continueIn(inLoop ? loop : pool(), this);
     }
 }

@@ -77,7 +77,7 @@ final class Router extends Handler.Abstract {
                         && writes.containsKey(exchange.path());
         LoopConnection connection = LoopConnection.of(request);
         Runnable end = connection.begin(smallWrite);
-        if (!EventLoops.inLoop()) {
+        if (!EventLoop.isCurrent()) {
             answer(exchange, this::dispatch, end);
         } else if (!smallWrite || !servesInLoop(exchange, connection, end)) {
             connection.continueInPool(() -> answer(exchange, this::dispatch, end));

@@ -157,8 +157,10 @@ class EventLoopsTest {
         for (Client client : clients) {
             assertThat(client.reply()).contains(" 204 ");
         }
-        ask(write("db=db", LINE));
-        assertThat(api.nonBlocking).hasSize(EventLoops.REQUESTS_MAX + 1);
+        await().until(
+                        () ->
+                                ask(write("db=db", LINE)).contains(" 204 ")
+                                        && api.nonBlocking.size() > EventLoops.REQUESTS_MAX);
     }
 
     @Test

@@ -38,6 +38,9 @@ final class GroupCommit {
     /** Of batches that have a thread, or are about to: each may wait for this node's disk. */
     static final int SENDERS_MAX = 64;
 
+    /** For hints, after the write timeout. */
+    static final Duration GRACE = Duration.ofSeconds(5);
+
     /** The small writes of one shard and level; it exists while any is not answered. */
     private static final class Lane {
         private final ShardId shard;
@@ -99,10 +102,9 @@ final class GroupCommit {
         if (!direct) {
             return join(lane, part);
         }
-        ShardFanOut fanOut = new ShardFanOut(means, part.shard(), databaseId, part.rows(), level);
-        CompletableFuture<Result> result = whenAnswered(fanOut, lane, 1);
-        fanOut.start(stamp);
-        return result;
+        return start(lane, part, stamp)
+                .whenComplete(
+                        (result, none) -> leave(lane, 1).ifPresent(means.scheduler()::execute));
     }
 
     /** For a caller that must not block, and a write that this {@link #batches}. */
@@ -165,43 +167,68 @@ final class GroupCommit {
         return Optional.of(taken.send);
     }
 
+    /**
+     * A disk that hangs can hold this thread before the write, in it, or at a hint after it: the
+     * writes are answered all the same, a little after the timeout. Their rows may still appear.
+     */
     private void send(Lane lane, WriteBatch batch) {
+        CompletableFuture<Result> result = new CompletableFuture<>();
+        Scheduler.Task deadline =
+                means.scheduler()
+                        .after(means.timeout().plus(GRACE), () -> result.complete(late(lane)));
+        result.thenAccept(
+                        ended -> {
+                            deadline.cancel();
+                            leave(lane, batch.size()).ifPresent(means.scheduler()::execute);
+                            batch.complete(ended);
+                        })
+                .exceptionally(
+                        fault -> {
+                            batch.complete(failed(fault));
+                            return null;
+                        });
         try {
-            refusal.get().ifPresentOrElse(why -> fail(lane, batch, why), () -> start(lane, batch));
+            refusal.get().ifPresent(why -> result.complete(new Result.Failed(why)));
+            if (!result.isDone()) {
+                stampAndStart(lane, batch).thenAccept(result::complete);
+            }
         } catch (RuntimeException | Error e) {
-            fail(lane, batch, "write failed: " + e);
+            result.complete(failed(e));
         } finally {
             senders.decrementAndGet();
         }
     }
 
-    private void start(Lane lane, WriteBatch batch) {
-        ShardFanOut fanOut =
-                new ShardFanOut(means, batch.shard(), lane.databaseId, batch.rows(), lane.level);
+    private static Result late(Lane lane) {
+        return new Result.Failed(
+                "write to shard "
+                        + lane.shard
+                        + " has not ended in time, since this node's disk is slow or it replays its log; try again");
+    }
+
+    private static Result failed(Throwable fault) {
+        return new Result.Failed("write failed: " + fault);
+    }
+
+    private CompletableFuture<Result> stampAndStart(Lane lane, WriteBatch batch) {
+        Part all = new Part(batch.shard(), batch.rows());
         Stamp stamp = means.underWay().begin();
         try {
-
-            whenAnswered(fanOut, lane, batch.size()).thenAccept(batch::complete);
-            fanOut.startForOthers(stamp);
+            return start(lane, all, stamp);
         } finally {
             means.underWay().over(stamp);
         }
     }
 
-    private void fail(Lane lane, WriteBatch batch, String why) {
-        leave(lane, batch.size()).ifPresent(means.scheduler()::execute);
-        batch.complete(new Result.Failed(why));
-    }
-
-    /** To be called before its start, which does not return while this node's disk hangs. */
-    private CompletableFuture<Result> whenAnswered(ShardFanOut fanOut, Lane lane, int writes) {
-        return fanOut.result()
+    private CompletableFuture<Result> start(Lane lane, Part part, Stamp stamp) {
+        ShardFanOut fanOut =
+                new ShardFanOut(means, part.shard(), lane.databaseId, part.rows(), lane.level);
+        return fanOut.start(stamp)
                 .whenComplete(
                         (result, none) -> {
                             if (fanOut.wasContended()) {
                                 contended.add(lane.shard);
                             }
-                            leave(lane, writes).ifPresent(means.scheduler()::execute);
                         });
     }
 

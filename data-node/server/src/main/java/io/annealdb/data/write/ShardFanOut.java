@@ -74,7 +74,7 @@ final class ShardFanOut {
     private boolean late; // the time-out has come
     private Optional<Scheduler.Task> timer = Optional.empty();
     private Optional<Scheduler.Task> patience = Optional.empty(); // with this node's own copy
-    private boolean forOthers; // than the thread that starts it
+
     private boolean withoutOwn; // that is over
 
     ShardFanOut(WriteMeans means, ShardInfo shard, long databaseId, Rows rows, Consistency level) {
@@ -110,20 +110,6 @@ final class ShardFanOut {
                     timer = Optional.of(events.later(means.timeout(), this::timedOut));
                     sender.begin(first);
                 });
-        return result;
-    }
-
-    /**
-     * The same where others wait for the {@link #result}: it comes in time even while this node's
-     * disk holds the caller.
-     */
-    void startForOthers(Stamp first) {
-        forOthers = true;
-        start(first);
-    }
-
-    /** What {@link #start} returns. */
-    CompletableFuture<Result> result() {
         return result;
     }
 
@@ -165,7 +151,7 @@ final class ShardFanOut {
 
     /** Looks at what is known now: mends, concludes, keeps late misses. */
     private void proceed() {
-        if (sender.isSendingToEach() && !(late && forOthers)) {
+        if (sender.isSendingToEach()) {
             return;
         }
         sender.resendRefused();

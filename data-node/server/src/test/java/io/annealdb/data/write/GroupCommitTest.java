@@ -129,13 +129,13 @@ class GroupCommitTest extends FanOutScene {
     }
 
     @Test
-    void aBatchIsAnsweredAtItsTimeoutWhileTheOwnDiskHangs() {
+    void aBatchIsAnsweredAfterItsTimeoutWhileTheOwnDiskHangs() {
         shard = scene.shard(1, 9);
         var result = commit.submit(1, part("m v=1"), Consistency.ONE);
         List<Result> meanwhile = new ArrayList<>();
         scene.whileStoring =
                 () -> {
-                    scene.time.pass(WriteScene.TIMEOUT);
+                    scene.time.pass(WriteScene.TIMEOUT.plus(GroupCommit.GRACE));
                     meanwhile.add(result.getNow(null));
                 };
         scene.time.run();

@@ -151,12 +151,19 @@ final class HeaderGuard extends HttpConnectionFactory {
             }
             if (after && !before) {
                 newcomers.came(this);
+                if (!hasDeadline()) { // another thread has read the rest meanwhile
+                    newcomers.left(this);
+                }
             } else if (before && !after) {
                 newcomers.left(this);
             }
             if (after && bytes.get() > bytesMax) {
                 refuse("headers that have begun take too much memory");
             }
+        }
+
+        private synchronized boolean hasDeadline() {
+            return deadline.isPresent();
         }
 
         private Scheduler.Task inTime(long awaited) {

@@ -16,7 +16,7 @@ final class GoNumbers {
     static void putJson(double value, TextBuffer out) {
         long whole = (long) value;
         boolean asWhole =
-                whole == value && Math.abs(whole) < WHOLE_END && !(whole == 0 && negative(value));
+                whole == value && Math.abs(value) < WHOLE_END && !(whole == 0 && negative(value));
         if (asWhole) {
             out.putNumber(whole);
         } else if (whole != value && Math.abs(value) >= PLAIN_MIN && Math.abs(value) < WHOLE_END) {

@@ -140,6 +140,9 @@ public final class RemoteSeries {
     }
 
     private void addSample(long ns, double value) {
+        if (!Double.isFinite(value)) {
+            return;
+        }
         long time = Math.floorDiv(ns, NS_PER_MS);
         if (count > 0 && time == lastTime) {
             bytes.truncate(lastOffset);

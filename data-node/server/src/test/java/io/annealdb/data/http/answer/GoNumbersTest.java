@@ -140,4 +140,12 @@ class GoNumbersTest {
     void csvHasNoExponent(double value, String text) {
         assertThat(GoNumbers.plain(value)).isEqualTo(text);
     }
+
+    @Test
+    void theLeastLongIsAFloatAsAnyOther() {
+        TextBuffer out = new TextBuffer(32);
+        GoNumbers.putJson(Long.MIN_VALUE, out);
+        assertThat(new String(out.bytes(), 0, out.size(), StandardCharsets.UTF_8))
+                .isEqualTo("-9223372036854776000");
+    }
 }

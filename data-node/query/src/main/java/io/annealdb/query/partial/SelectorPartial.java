@@ -49,7 +49,7 @@ final class SelectorPartial implements PortablePartial {
             addExtreme(slot, run, column.bits(), from, to);
             return;
         }
-        if (extreme || beside.ofSubquery()) {
+        if (extreme || beside.ofSubquery() || from == to) {
             addEach(slot, run, column, from, to);
             return;
         }

@@ -1,6 +1,5 @@
 package io.annealdb.points;
 
-import io.annealdb.points.keyed.AppendOnlyTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,3 +3,5 @@
  * of changed, and {@link AppendOnlyTable}.
  */
 package io.annealdb.points.keyed;
+
+import io.annealdb.points.AppendOnlyTable;

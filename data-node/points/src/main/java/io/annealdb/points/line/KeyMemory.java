@@ -1,7 +1,7 @@
 package io.annealdb.points.line;
 
+import io.annealdb.points.AppendOnlyTable;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.keyed.AppendOnlyTable;
 import java.util.Arrays;
 
 /**

@@ -1,9 +1,9 @@
 package io.annealdb.storage.cache;
 
+import io.annealdb.points.AppendOnlyTable;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
-import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.points.keyed.KeyList;
 import java.util.Arrays;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package io.annealdb.storage.cache;
 
+import io.annealdb.points.AppendOnlyTable;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
-import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
 import java.util.List;

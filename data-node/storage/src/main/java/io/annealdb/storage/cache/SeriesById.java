@@ -1,6 +1,6 @@
 package io.annealdb.storage.cache;
 
-import io.annealdb.points.keyed.AppendOnlyTable;
+import io.annealdb.points.AppendOnlyTable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 

@@ -1,8 +1,8 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.AppendOnlyTable;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.keyed.AppendOnlyTable;
 import io.annealdb.storage.series.SeriesFileWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.annealdb.storage.shard.state;
 
+import io.annealdb.points.AppendOnlyTable;
 import io.annealdb.points.ByteHash;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.keyed.AppendOnlyTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,4 +1,4 @@
-package io.annealdb.points.keyed;
+package io.annealdb.points;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.annealdb.points.keyed;
+package io.annealdb.points;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

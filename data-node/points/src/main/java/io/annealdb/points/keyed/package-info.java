@@ -1,7 +1,2 @@
-/**
- * Collections that any thread reads without a lock: {@link KeyedList}, which is succeeded instead
- * of changed, and {@link AppendOnlyTable}.
- */
+/** Lists that any thread reads without a lock: a {@link KeyedList} is replaced, not changed. */
 package io.annealdb.points.keyed;
-
-import io.annealdb.points.AppendOnlyTable;

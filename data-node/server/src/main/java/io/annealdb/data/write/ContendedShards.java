@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Shards whose writes go into no {@link WriteBatch} for a while, since one has {@link
- * ShardFanOut#wasContended been contended}: agents repeat such rows, and all writes of a batch
- * would wait for them. Any thread may use it.
+ * ShardFanOut.Caller#onContended been contended}: agents repeat such rows, and all writes of a
+ * batch would wait for them. Any thread may use it.
  */
 final class ContendedShards {
     static final Duration REMEMBERED = Duration.ofMinutes(2);

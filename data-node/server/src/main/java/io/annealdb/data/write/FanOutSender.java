@@ -234,7 +234,11 @@ final class FanOutSender {
     private void beginAbove(long clock) {
         means.stamper().pass(clock); // before a stamp is under way: it may take as long as the disk
         Stamp next = stamps.begin();
-        events.decide(() -> begin(next));
+        events.decide(
+                () -> {
+                    proceed.run(); // the write may end here
+                    begin(next);
+                });
     }
 
     /** Sends to owners what they refused and another took. */

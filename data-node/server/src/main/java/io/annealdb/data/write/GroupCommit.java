@@ -4,6 +4,7 @@ import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
 import io.annealdb.data.write.ShardFanOut.Result;
 import io.annealdb.data.write.ShardMapper.Part;
+import io.annealdb.points.Each;
 import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -79,7 +81,17 @@ final class GroupCommit {
     }
 
     static boolean isFor(Rows rows) {
-        return rows.heapBytes() <= WriteBatch.HEAP_BYTES_MAX / 2;
+        return rows.heapBytes() <= WriteBatch.HEAP_BYTES_MAX / 2
+                && fieldNameLength(rows) <= WriteBatch.HEAP_BYTES_MAX / 2;
+    }
+
+    /** {@link Rows#heapBytes} leaves names out, since most writes share them. */
+    private static long fieldNameLength(Rows rows) {
+        long length = 0;
+        for (int shape = 0; shape < rows.shapeCount(); shape++) {
+            length += Each.sum(rows.shapeAt(shape).columns(), column -> column.name().length());
+        }
+        return length;
     }
 
     /** Whether a small write may go into a batch at the moment. */
@@ -102,7 +114,7 @@ final class GroupCommit {
         if (!direct) {
             return join(lane, part);
         }
-        return start(lane, part, stamp)
+        return start(lane, part, stamp, () -> false)
                 .whenComplete(
                         (result, none) -> leave(lane, 1).ifPresent(means.scheduler()::execute));
     }
@@ -190,7 +202,7 @@ final class GroupCommit {
         try {
             refusal.get().ifPresent(why -> result.complete(new Result.Failed(why)));
             if (!result.isDone()) {
-                stampAndStart(lane, batch).thenAccept(result::complete);
+                stampAndStart(lane, batch, result);
             }
         } catch (RuntimeException | Error e) {
             result.complete(failed(e));
@@ -210,26 +222,35 @@ final class GroupCommit {
         return new Result.Failed("write failed: " + fault);
     }
 
-    private CompletableFuture<Result> stampAndStart(Lane lane, WriteBatch batch) {
+    /** A stamp that is drawn after the answer could beat what the clients have written since. */
+    private void stampAndStart(Lane lane, WriteBatch batch, CompletableFuture<Result> result) {
         Part all = new Part(batch.shard(), batch.rows());
         Stamp stamp = means.underWay().begin();
         try {
-            return start(lane, all, stamp);
+            if (!result.isDone()) {
+                start(lane, all, stamp, result::isDone).thenAccept(result::complete);
+            }
         } finally {
             means.underWay().over(stamp);
         }
     }
 
-    private CompletableFuture<Result> start(Lane lane, Part part, Stamp stamp) {
-        ShardFanOut fanOut =
-                new ShardFanOut(means, part.shard(), lane.databaseId, part.rows(), lane.level);
-        return fanOut.start(stamp)
-                .whenComplete(
-                        (result, none) -> {
-                            if (fanOut.wasContended()) {
-                                contended.add(lane.shard);
-                            }
-                        });
+    private CompletableFuture<Result> start(
+            Lane lane, Part part, Stamp stamp, BooleanSupplier answered) {
+        ShardFanOut.Caller caller =
+                new ShardFanOut.Caller() {
+                    @Override
+                    public boolean hasGivenUp() {
+                        return answered.getAsBoolean();
+                    }
+
+                    @Override
+                    public void onContended() {
+                        contended.add(lane.shard);
+                    }
+                };
+        return new ShardFanOut(means, part.shard(), lane.databaseId, part.rows(), lane.level)
+                .start(stamp, caller);
     }
 
     private synchronized Optional<Runnable> leave(Lane lane, int writes) {

@@ -54,6 +54,22 @@ final class ShardFanOut {
         record Failed(String message) implements Result {}
     }
 
+    /** Who waits for the result. Called under the lock, so it must not block. */
+    interface Caller {
+        Caller PLAIN = new Caller() {};
+
+        /** Whether it has answered its client without the result. */
+        default boolean hasGivenUp() {
+            return false;
+        }
+
+        /**
+         * Some rows hold up the others. One that an owner refuses waits for all owners; one that
+         * others keep overwriting is stamped again and again.
+         */
+        default void onContended() {}
+    }
+
     private enum Phase {
         UNDECIDED,
         CONCLUDING,
@@ -68,6 +84,7 @@ final class ShardFanOut {
     private final CompletableFuture<Result> result = new CompletableFuture<>();
     private final WriteEvents events;
     private final FanOutSender sender;
+    private Caller caller;
     private Phase phase = Phase.UNDECIDED;
     private boolean looking; // for the current owners
     private long lookedAfter; // owner epoch
@@ -104,22 +121,18 @@ final class ShardFanOut {
 
     /** Sends the rows under a stamp that is under way; the future never fails. */
     CompletableFuture<Result> start(Stamp first) {
+        return start(first, Caller.PLAIN);
+    }
+
+    CompletableFuture<Result> start(Stamp first, Caller waiting) {
         events.decide(
                 () -> {
+                    caller = waiting;
                     stamps.also(first);
                     timer = Optional.of(events.later(means.timeout(), this::timedOut));
                     sender.begin(first);
                 });
         return result;
-    }
-
-    /**
-     * Without the lock: whether some rows have held up the others. One that an owner refuses waits
-     * for all owners; one that others keep overwriting is stamped again and again.
-     */
-    boolean wasContended() {
-        return events.locked(
-                () -> owners.all().size() > 1 && owners.anyRefused() || sender.restamps() > 1);
     }
 
     /** Without the lock: nothing more is sent or kept, what owners may miss is left to a repair. */
@@ -151,8 +164,14 @@ final class ShardFanOut {
 
     /** Looks at what is known now: mends, concludes, keeps late misses. */
     private void proceed() {
+        if (phase == Phase.UNDECIDED && isContended()) {
+            caller.onContended();
+        }
         if (sender.isSendingToEach()) {
             return;
+        }
+        if (sender.awaitsStamp() && caller.hasGivenUp()) {
+            timeOutOwners(); // a new stamp could beat what the client has written since
         }
         sender.resendRefused();
         if (phase == Phase.UNDECIDED && !reached()) {
@@ -168,6 +187,10 @@ final class ShardFanOut {
         } else if (!waiting || reached() && !awaitsOwn() && !awaitsEach()) {
             conclude();
         }
+    }
+
+    private boolean isContended() {
+        return owners.all().size() > 1 && owners.anyRefused() || sender.restamps() > 1;
     }
 
     /** This node's own copy is watched, but not awaited, once the time is over. */
@@ -233,6 +256,11 @@ final class ShardFanOut {
     }
 
     private void timedOut() {
+        timeOutOwners();
+        proceed();
+    }
+
+    private void timeOutOwners() {
         late = true;
         looking = false;
         for (OwnerProgress owner : owners.all()) {
@@ -243,7 +271,6 @@ final class ShardFanOut {
                 owner.timedOut();
             }
         }
-        proceed();
     }
 
     /** The level is reached, or cannot be: keeps what owners missed, then answers. */

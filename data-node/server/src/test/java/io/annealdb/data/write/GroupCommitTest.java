@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -158,5 +159,47 @@ class GroupCommitTest extends FanOutScene {
         assertThat(commit.batches(part("m v=1"))).isTrue();
         submit("m v=1");
         assertThat(scene.peers.calls()).hasSize(1);
+    }
+
+    @Test
+    void aShardIsNotBatchedWhileARefusedRowStillWaits() {
+        shard = scene.shard(1, 1, 2);
+        var refused = submit("m v=t");
+        answer(0, new RefusedRow(0, "no"));
+
+        assertThat(refused).isNotDone();
+        assertThat(commit.batches(part("m v=1"))).isFalse();
+    }
+
+    @Test
+    void aBatchThatWasAnsweredWhileItWaitedForItsStampIsNotSent() {
+        scene.whileStamping = () -> scene.time.pass(WriteScene.TIMEOUT.plus(GroupCommit.GRACE));
+
+        assertThat(submit("m v=1").getNow(null)).isInstanceOf(Result.Failed.class);
+        assertThat(scene.peers.calls()).isEmpty();
+        assertThat(scene.allIsOver()).isTrue();
+    }
+
+    /** The client may have written the point again, through another node. */
+    @Test
+    void aBatchThatWasAnsweredGetsNoHigherStamp() {
+        shard = scene.shard(1, 9);
+        AtomicInteger attempts = new AtomicInteger();
+        scene.ownReply = new ReplicaReply.Shadowed(500);
+        scene.whileStoring =
+                () -> {
+                    attempts.incrementAndGet();
+                    scene.time.pass(WriteScene.TIMEOUT.plus(GroupCommit.GRACE));
+                };
+
+        assertThat(submit("m v=1").getNow(null)).isInstanceOf(Result.Failed.class);
+        scene.time.pass(WriteScene.TIMEOUT.plus(GroupCommit.GRACE));
+        assertThat(attempts).hasValue(1);
+        assertThat(scene.allIsOver()).isTrue();
+    }
+
+    @Test
+    void aWriteWithLongFieldNamesIsNotSmall() {
+        assertThat(GroupCommit.isFor(part("m " + "v".repeat(40_000) + "=1").rows())).isFalse();
     }
 }

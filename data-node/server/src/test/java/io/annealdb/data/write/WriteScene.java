@@ -61,6 +61,8 @@ final class WriteScene {
     Runnable beforeKeeping = () -> {};
     boolean diskFails;
     boolean clockFails;
+    Runnable whileStamping = () -> {};
+    ReplicaReply ownReply = ReplicaReply.Stored.ALL;
 
     /** What happens while the coordinator passes a clock. */
     Runnable whilePassing = () -> {};
@@ -96,6 +98,7 @@ final class WriteScene {
             new Stamper() {
                 @Override
                 public Stamp next() {
+                    whileStamping.run();
                     if (clockFails) {
                         throw new UncheckedIOException(new IOException("disk full"));
                     }
@@ -236,7 +239,7 @@ final class WriteScene {
             @Override
             public ReplicaReply write(ShardWrite write) {
                 whileStoring.run();
-                return ReplicaReply.Stored.ALL;
+                return ownReply;
             }
 
             @Override

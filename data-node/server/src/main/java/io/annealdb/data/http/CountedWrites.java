@@ -2,7 +2,6 @@ package io.annealdb.data.http;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
-import io.annealdb.data.peer.PeerException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,14 +42,14 @@ final class CountedWrites implements Endpoint {
                             return write.whenComplete(
                                     (none, failure) -> {
                                         if (failure != null) {
-                                            count(PeerException.causeOf(failure));
+                                            count(failure);
                                         }
                                     });
                         });
     }
 
     private void count(Throwable failure) {
-        if (!(failure instanceof Refusal refusal && refusal.status() == 400)) {
+        if (Refusal.in(failure).filter(refusal -> refusal.status() == 400).isEmpty()) {
             failures.inc();
         }
     }

@@ -1,17 +1,15 @@
 package io.annealdb.data.http;
 
 import io.annealdb.data.http.answer.ClientGoneException;
-import io.annealdb.data.peer.PeerException;
 import io.annealdb.meta.client.account.AccessRefusedException;
 import io.annealdb.wire.ClientRequest;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.QuietException;
@@ -41,9 +39,7 @@ final class Router extends Handler.Abstract {
     private final RequestIds ids;
     private final Map<String, Route> routes = new LinkedHashMap<>();
 
-    private final Map<String, Endpoint> writes = new HashMap<>();
-
-    private record Route(Set<String> methods, Endpoint endpoint) {}
+    private record Route(Set<String> methods, Endpoint endpoint, boolean forLoops) {}
 
     Router(String version, RequestIds ids) {
         this.version = version;
@@ -57,12 +53,12 @@ final class Router extends Handler.Abstract {
 
     /** For POST, by an endpoint that the {@link EventLoops} try with small bodies. */
     Router write(String path, Endpoint endpoint) {
-        writes.put(path, endpoint);
-        return add(path, Set.of("POST"), endpoint);
+        routes.put(path, new Route(Set.of("POST"), endpoint, true));
+        return this;
     }
 
     Router add(String path, Set<String> methods, Endpoint endpoint) {
-        routes.put(path, new Route(new TreeSet<>(methods), endpoint));
+        routes.put(path, new Route(new TreeSet<>(methods), endpoint, false));
         return this;
     }
 
@@ -71,67 +67,44 @@ final class Router extends Handler.Abstract {
         response.getHeaders().put("X-Influxdb-Version", version);
         response.getHeaders().put("X-Influxdb-Build", "OSS");
         Exchange exchange = new Exchange(request, response, callback, idOf(request));
-        boolean smallWrite =
-                PrefetchedBody.isFor(request)
-                        && exchange.method().equals("POST")
-                        && writes.containsKey(exchange.path());
+        Optional<Endpoint> smallWrite =
+                PrefetchedBody.isFor(request) ? forLoops(exchange) : Optional.empty();
         LoopConnection connection = LoopConnection.of(request);
-        Runnable end = connection.begin(smallWrite);
+        Runnable end = connection.begin(smallWrite.isPresent());
         if (!EventLoop.isCurrent()) {
             answer(exchange, this::dispatch, end);
-        } else if (!smallWrite || !servesInLoop(exchange, connection, end)) {
-            connection.continueInPool(() -> answer(exchange, this::dispatch, end));
+            return true;
+        }
+        Consumer<Endpoint> inPool =
+                rest -> connection.continueInPool(() -> answer(exchange, rest, end));
+        Optional<LoopWrite> begun =
+                smallWrite.flatMap(endpoint -> LoopWrite.begin(endpoint, exchange));
+        if (begun.isEmpty()) {
+            inPool.accept(this::dispatch);
+        } else {
+            addHeaders(exchange);
+            Runnable reply = () -> acknowledge(exchange, end);
+            begun.get().whenEnded(() -> connection.continueInLoop(reply), inPool);
         }
         return true;
     }
 
-    private boolean servesInLoop(Exchange exchange, LoopConnection connection, Runnable end) {
-        Optional<CompletableFuture<Void>> write = tryServe(exchange);
-        if (write.isEmpty()) {
-            return false;
-        }
-        addHeaders(exchange);
-        write.get()
-                .whenComplete(
-                        (none, failure) -> {
-                            if (failure == null) {
-                                connection.continueInLoop(
-                                        () -> {
-                                            end.run();
-                                            exchange.succeededWithoutContent();
-                                        });
-                            } else {
-                                connection.continueInPool(
-                                        () -> answer(exchange, same -> refuse(same, failure), end));
-                            }
-                        });
-        return true;
+    private Optional<Endpoint> forLoops(Exchange exchange) {
+        return Optional.ofNullable(routes.get(exchange.path()))
+                .filter(route -> route.forLoops && route.methods.contains(exchange.method()))
+                .map(Route::endpoint);
     }
 
-    private Optional<CompletableFuture<Void>> tryServe(Exchange exchange) {
-        try (ClientRequest.Work work = ClientRequest.begin(exchange.id())) {
-            return exchange.prefetchBody()
-                    .flatMap(body -> writes.get(exchange.path()).tryServe(exchange, body));
-        } catch (Refusal | AccessRefusedException e) {
-            return Optional
-                    .empty(); // a thread asks meta first, and finds which refusal comes first
-        } catch (RuntimeException | Error e) {
-            return Optional.of(CompletableFuture.failedFuture(e));
-        }
-    }
-
-    private static void refuse(Exchange exchange, Throwable failure) {
-        if (!(PeerException.causeOf(failure) instanceof Refusal refusal)) {
-            throw new IllegalStateException(failure);
-        }
-        exchange.refuse(refusal);
+    private static void acknowledge(Exchange exchange, Runnable end) {
+        end.run();
+        exchange.succeededWithoutContent();
     }
 
     private void answer(Exchange exchange, Endpoint endpoint, Runnable end) {
         try (ClientRequest.Work work = ClientRequest.begin(exchange.id())) {
             answer(exchange, endpoint);
-        } catch (RuntimeException
-                | Error e) { // in a task of the pool nobody else would end the request
+        } catch (RuntimeException | Error e) {
+            // In a task of the pool nobody else would end the request.
             exchange.failed(e);
         } finally {
             end.run();

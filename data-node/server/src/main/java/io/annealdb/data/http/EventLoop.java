@@ -1,6 +1,7 @@
 package io.annealdb.data.http;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
@@ -8,7 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread for tasks that do not block, of which each of its connections has one at most. Any
+ * One thread for tasks that do not block, of which each of its connections has two at most. Any
  * thread may use it; after a stop tasks are dropped.
  */
 final class EventLoop implements Executor {
@@ -16,8 +17,11 @@ final class EventLoop implements Executor {
     static final int READS_A_TURN = 64;
 
     private static final class LoopThread extends Thread {
-        LoopThread(Runnable work) {
+        private final EventLoop loop;
+
+        LoopThread(EventLoop loop, Runnable work) {
             super(work);
+            this.loop = loop;
             setName("http-loop-" + getId());
         }
     }
@@ -29,7 +33,7 @@ final class EventLoop implements Executor {
                     0,
                     TimeUnit.SECONDS,
                     new LinkedTransferQueue<>(),
-                    LoopThread::new,
+                    work -> new LoopThread(this, work),
                     new ThreadPoolExecutor.DiscardPolicy());
     private final Queue<Runnable> reads = new ArrayDeque<>(); // guarded by this, as the next
     private boolean reading;
@@ -37,6 +41,12 @@ final class EventLoop implements Executor {
     /** Whether the caller is a loop, and so must not block. */
     static boolean isCurrent() {
         return Thread.currentThread() instanceof LoopThread;
+    }
+
+    static Optional<EventLoop> current() {
+        return Thread.currentThread() instanceof LoopThread own
+                ? Optional.of(own.loop)
+                : Optional.empty();
     }
 
     /** Under load the system may give no more threads. */

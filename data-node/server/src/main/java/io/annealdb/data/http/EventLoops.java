@@ -36,8 +36,12 @@ final class EventLoops extends AbstractLifeCycle {
         this.loops = Stream.generate(EventLoop::new).limit(count).toList();
     }
 
-    /** For a new connection. */
-    EventLoop next() {
+    /** A connection stays with the loop that has opened it. */
+    EventLoop currentOrNext() {
+        return EventLoop.current().orElseGet(this::next);
+    }
+
+    private EventLoop next() {
         return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
     }
 

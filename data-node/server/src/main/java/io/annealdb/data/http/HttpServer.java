@@ -143,7 +143,7 @@ public final class HttpServer implements AutoCloseable {
         Server server = new Server(threads);
         EventLoops loops = new EventLoops(Math.max(1, config.parsesAtOnceMax() / 2));
         server.addBean(loops);
-        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(config, loops));
+        ServerConnector connector = new LoopConnector(server, loops, protocols(config, loops));
         connector.setHost(config.bind().getHostString());
         connector.setPort(config.bind().getPort());
         connector.setIdleTimeout(config.idleTimeout().toMillis());

@@ -22,12 +22,13 @@ class LoopConnection extends HttpConnection {
             Callback.from(
                     InvocationType.NON_BLOCKING, this::queueRead, this::onFillInterestedFailed);
     private volatile boolean expectsSmallWrite;
+    private volatile boolean isNew = true;
 
     LoopConnection(
             HttpConfiguration protocol, Connector connector, EndPoint endPoint, EventLoops loops) {
         super(protocol, connector, endPoint);
         this.loops = loops;
-        this.loop = loops.next();
+        this.loop = loops.currentOrNext();
         // A handshake would hold up the loop.
         this.expectsSmallWrite = !(endPoint instanceof SslConnection.SslEndPoint);
     }
@@ -77,7 +78,15 @@ class LoopConnection extends HttpConnection {
     /** Jetty waits here for the header of a request, not for its body. */
     @Override
     public void fillInterested(Callback inPool) {
-        super.fillInterested(usesLoop() ? readable : inPool);
+        boolean first = isNew;
+        isNew = false;
+        if (!usesLoop()) {
+            super.fillInterested(inPool);
+        } else if (first) {
+            queueRead(); // the request has mostly arrived, and the selector need not be asked
+        } else {
+            super.fillInterested(readable);
+        }
     }
 
     /** After a reply from another task, Jetty resumes a connection by executing it. */

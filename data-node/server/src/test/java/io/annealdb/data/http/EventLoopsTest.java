@@ -226,4 +226,16 @@ class EventLoopsTest {
         assertThat(api.nonBlocking).hasSize(1);
         assertThat(api.written).isEmpty();
     }
+
+    @Test
+    void aConnectionThatALoopHasOpenedMaySendLateAndIsClosedAfterItsReply() throws IOException {
+        api = new ServedApi();
+        makeBusy("");
+        Client late = new Client();
+        assertThat(ask(write("db=db", LINE))).contains("204");
+
+        assertThat(late.send(write("db=db", LINE).replace("HTTP/1.1", "HTTP/1.0")).reply())
+                .contains("204");
+        assertThat(late.in.read()).isEqualTo(-1);
+    }
 }

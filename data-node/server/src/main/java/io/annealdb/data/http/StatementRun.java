@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.eclipse.jetty.util.NanoTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ final class StatementRun {
     private long rowsLeft; // of an answer in one piece
     private final List<Begun> begun = new ArrayList<>();
     private Statements.Joint joint = Statements.Joint.NONE;
+    private final FlushPace pace = new FlushPace(NanoTime::now);
     private boolean sealed;
     private boolean unavailable;
     private String error = "";
@@ -258,7 +260,8 @@ final class StatementRun {
                 sameGoesOn = rows(series, chunking == Chunking.ROWS);
                 more = sameGoesOn || rowsLeft > 0 && answer.hasNext();
                 if (chunking != Chunking.NONE && more) {
-                    close(List.of(), chunking == Chunking.ROWS);
+                    format.endStatement(List.of(), chunking == Chunking.ROWS);
+                    closeDocument(pace.shouldFlush());
                 }
             } while (sameGoesOn);
         }
@@ -271,7 +274,8 @@ final class StatementRun {
         }
         // As in InfluxDB, an answer cut short in its first series says so there alone.
         boolean cut = chunkRows == 0 && rowsLeft <= 0 && count > 1;
-        close(warnings, cut && answer.hasNext());
+        format.endStatement(warnings, cut && answer.hasNext());
+        closeDocument(true);
     }
 
     private Iterator<SeriesBlock> counted(Iterator<SeriesBlock> blocks) {
@@ -311,25 +315,22 @@ final class StatementRun {
         inStatement = true;
     }
 
-    private void close(List<String> warnings, boolean partial) {
-        format.endStatement(warnings, partial);
-        closeDocument();
-    }
-
     private void fail(int id, String why) {
         error = error.isEmpty() ? why : error;
         if (!inStatement) {
             open(id);
         }
         format.failStatement(why);
-        closeDocument();
+        closeDocument(true);
     }
 
-    private void closeDocument() {
+    private void closeDocument(boolean flush) {
         inStatement = false;
         if (chunkRows > 0) {
             format.end();
-            format.flush();
+            if (flush) {
+                format.flush();
+            }
         }
     }
 }

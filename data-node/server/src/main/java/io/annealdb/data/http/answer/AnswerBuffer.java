@@ -26,13 +26,16 @@ public final class AnswerBuffer extends TextBuffer {
 
     private static final int FIRST_BYTES = 4096;
 
+    /** The buffer grows to this also after a flush has begun the reply early. */
+    private static final int WRITE_BYTES = 64 << 10;
+
     private final int bytesMax;
     private final Opening opening;
     private long sent;
     private OutputStream reply;
 
     /**
-     * @param bytesMax how much is held back at most; afterwards also the size of a write
+     * @param bytesMax how much is held back at most; also the size of the largest write
      */
     public AnswerBuffer(int bytesMax, Opening opening) {
         super(Math.min(FIRST_BYTES, bytesMax));
@@ -85,7 +88,7 @@ public final class AnswerBuffer extends TextBuffer {
 
     @Override
     protected void makeRoom() {
-        if (held.length < bytesMax && !streaming()) {
+        if (held.length < (streaming() ? Math.min(bytesMax, WRITE_BYTES) : bytesMax)) {
             held = Arrays.copyOf(held, Math.min(bytesMax, held.length * 2));
             return;
         }

@@ -21,7 +21,9 @@ final class GoNumbers {
             out.putNumber(whole);
         } else if (whole != value && Math.abs(value) >= PLAIN_MIN && Math.abs(value) < WHOLE_END) {
             ShortestDecimal decimal = ShortestDecimal.of(value);
-            out.putAscii(value < 0 ? "-" : "");
+            if (value < 0) {
+                out.put('-');
+            }
             out.putFraction(decimal.digits(), -decimal.exponent());
         } else {
             out.putAscii(json(value));

@@ -31,11 +31,13 @@ final class JsonRows {
     private final RowFrame frame = new RowFrame(); // of a series that is not kept
 
     private final RowTime time;
+    private final TimeTexts seriesTimes;
     private StoredColumns tagsOf; // null before the first row
     private TagTexts tags;
 
     JsonRows(Epoch epoch) {
         this.time = new RowTime(epoch);
+        this.seriesTimes = new TimeTexts(epoch);
     }
 
     /** Begins with other rows, whose times are shown in a zone. */
@@ -53,14 +55,15 @@ final class JsonRows {
                 out.put(',');
             }
             StoredRun run = rows.runs()[row];
-            write(run, rows.places()[row], frame(run));
+            time.write(run.times()[rows.places()[row]], out);
+            writeColumns(run, rows.places()[row], frame(run));
         }
         return out;
     }
 
     /** Whole series joined by commas; good until the next call. */
     TextBuffer write(SeriesBlock block) {
-        begin(block.zone());
+        seriesTimes.begin(block.zone());
         out.clear();
         SeriesHead head = new SeriesHead(block);
         RowBlock rows = block.rows();
@@ -76,16 +79,19 @@ final class JsonRows {
                         head.write(texts, out);
                     }
                 }
-                out.putAscii(row == first ? "" : ",");
-                write(run, rows.places()[row], frame);
+                if (row > first) {
+                    out.put(',');
+                }
+                seriesTimes.write(row - first, run.times()[rows.places()[row]], out);
+                writeColumns(run, rows.places()[row], frame);
             }
             out.putAscii("]}");
         }
         return out;
     }
 
-    private void write(StoredRun run, int row, RowFrame around) {
-        time.write(run.times()[row], out);
+    private void writeColumns(StoredRun run, int row, RowFrame around) {
+
         StoredColumns columns = run.columns();
         int fields = columns.places().length;
         int first = row * run.width();

@@ -38,6 +38,10 @@ final class RowFrame {
     /** Writes what stands before a field, or behind the last. */
     void write(int field, TextBuffer out) {
         int from = field == 0 ? 0 : ends[field - 1];
-        out.put(text.bytes(), from, ends[field] - from);
+        if (ends[field] - from == 1) {
+            out.put(text.bytes()[from]); // far cheaper than a copy
+        } else {
+            out.put(text.bytes(), from, ends[field] - from);
+        }
     }
 }

@@ -143,10 +143,19 @@ class TextBuffer {
     final void putFraction(long digits, int decimals) {
         int all = Math.max(digits(digits), decimals + 1);
         int whole = all - decimals;
-        writeDigits(digits, all, fraction, 1);
-        System.arraycopy(fraction, 1, fraction, 0, whole);
-        fraction[whole] = '.';
-        put(fraction, 0, all + 1);
+        boolean fits = held.length - size > all;
+        byte[] into = fits ? held : fraction;
+        int from = fits ? size : 0;
+        writeDigits(digits, all, into, from + 1);
+        for (int at = from; at < from + whole; at++) {
+            into[at] = into[at + 1];
+        }
+        into[from + whole] = '.';
+        if (fits) {
+            size += all + 1;
+        } else {
+            put(fraction, 0, all + 1);
+        }
     }
 
     final void put(byte[] bytes, int from, int length) {

@@ -34,6 +34,10 @@ public final class RemoteSeries {
     private static final int VARINT_MORE = 1 << VARINT_BITS;
 
     private static final int BLOCK_ROWS = 1_024;
+
+    /** A block takes heap for as many rows as are asked for, and most series may be short. */
+    private static final int FIRST_BLOCK_ROWS = 32;
+
     private static final int SAMPLE_BYTES_MAX = 32;
 
     private final long bytesMax;
@@ -106,7 +110,7 @@ public final class RemoteSeries {
         count = 0;
         while (rows.hasNext()) {
             if (rows instanceof StoredRows stored) {
-                addSamples(stored.nextBlock(BLOCK_ROWS));
+                addSamples(stored.nextBlock((int) Math.min(BLOCK_ROWS, FIRST_BLOCK_ROWS + count)));
             } else {
                 Object[] row = rows.next();
                 if (row[1] instanceof Number value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,23 @@ class RowTimeTest {
             time.write(ns, out);
             assertThat(new String(out.bytes(), 0, out.size(), StandardCharsets.UTF_8))
                     .isEqualTo("[\"" + Epoch.rfc3339(ns, zone) + '"');
+        }
+    }
+
+    @Test
+    void keptTimesServeOnlyRowsOfTheSameTimeAndZone() {
+        TimeTexts texts = new TimeTexts(Epoch.RFC3339);
+        for (int series = 0; series < 8; series++) {
+            ZoneId zone = ZoneId.of(series < 5 ? "Z" : "Europe/Berlin");
+            texts.begin(zone);
+            for (int row = 0; row < 400 * series; row++) {
+                long ns = 1_500_000_000L * (row < 100 ? row : row + series % 2);
+                TextBuffer out = new TextBuffer(64);
+                texts.write(row, ns, out);
+
+                assertThat(new String(out.bytes(), 0, out.size(), StandardCharsets.UTF_8))
+                        .isEqualTo("[\"" + Epoch.rfc3339(ns, zone) + '"');
+            }
         }
     }
 }

@@ -10,12 +10,23 @@ final class CacheRun extends Run {
     private final RowCache cache;
     private final Shape shape;
     private final long[] places;
+    private final long[] knownTimes;
 
-    CacheRun(RowCache cache, Shape shape, Feed feed, long[] places, boolean unique) {
+    /**
+     * @param knownTimes ends with those of the rows, which have one layout then; else null
+     */
+    CacheRun(
+            RowCache cache,
+            Shape shape,
+            Feed feed,
+            long[] places,
+            long[] knownTimes,
+            boolean unique) {
         super(feed, cache.time(places[0]), cache.time(places[places.length - 1]));
         this.cache = cache;
         this.shape = shape;
         this.places = places;
+        this.knownTimes = knownTimes;
         this.unique = unique;
     }
 
@@ -28,14 +39,22 @@ final class CacheRun extends Run {
     protected void load(boolean whole) {
         size = places.length;
         keys = new long[size];
-        times(cache, places, keys);
+        if (knownTimes == null) {
+            times(cache, places, keys);
+        } else {
+            System.arraycopy(knownTimes, knownTimes.length - size, keys, 0, size);
+        }
     }
 
     @Override
     protected void loadColumn(int place, int rows) {
         int column = feed.column(place);
         bits[place] = new long[places.length];
-        cache.values(places, column, bits[place]);
+        if (knownTimes == null) {
+            cache.values(places, column, bits[place]);
+        } else {
+            cache.valuesOfOneLayout(places, column, bits[place]);
+        }
         if (shape.type(column) == FieldType.STRING) {
             texts[place] = cache.texts();
         }

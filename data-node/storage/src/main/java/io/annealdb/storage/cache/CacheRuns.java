@@ -23,6 +23,9 @@ public final class CacheRuns {
     private final long lastPlace;
     private Map<Integer, long[]> byShape; // null until it is needed
 
+    /** Beside the places, where all rows have one layout and came in order; else null. */
+    private long[] knownTimes;
+
     private CacheRuns(RowCache cache, long[] places, int first, boolean unique, long lastPlace) {
         this.cache = cache;
         this.places = places;
@@ -40,32 +43,15 @@ public final class CacheRuns {
     /** As above, but only rows that came after the one at {@code behind}. */
     public static CacheRuns gather(
             RowCache cache, CachedSeries series, long mark, long behind, long from, long to) {
-        boolean all = behind == CachedSeries.NO_ROW && series.isWithin(from, to);
-        long[] places = new long[all ? Math.max(1, series.rows) : 16];
-        int first = places.length;
-        boolean sorted = true;
-        long later = Long.MAX_VALUE;
-        long tail = series.tail();
-        long oldest = series.oldestBefore(from);
-        for (long place = tail; place > behind; place = cache.before(place)) {
-            if (place < mark) {
-                long time = cache.time(place);
-                if (time < oldest) {
-                    break;
-                }
-                if (from <= time && time <= to) {
-                    if (first == 0) {
-                        first = places.length;
-                        places = grown(places);
-                    }
-                    sorted &= time < later || first == places.length;
-                    later = time;
-                    places[--first] = place;
-                }
-            }
-        }
-        long lastPlace = first == places.length ? behind : places[places.length - 1];
-        return ordered(cache, places, first, sorted, lastPlace);
+        return new RowWalk(cache, series, mark, behind, from, to).finish();
+    }
+
+    /**
+     * @param known as {@link #knownTimes}
+     */
+    CacheRuns withTimes(long[] known) {
+        knownTimes = known;
+        return this;
     }
 
     /** Whether there is any row with a place below {@code mark}. */
@@ -98,7 +84,7 @@ public final class CacheRuns {
             if (place < mark && Long.compareUnsigned(stamped, hlc) > 0) {
                 if (first == 0) {
                     first = places.length;
-                    places = grown(places);
+                    places = grown(places, first);
                 }
                 places[--first] = place;
             }
@@ -134,7 +120,7 @@ public final class CacheRuns {
         return ordered(cache, Arrays.copyOf(picked, count), 0, false, CachedSeries.NO_ROW);
     }
 
-    private static CacheRuns ordered(
+    static CacheRuns ordered(
             RowCache cache, long[] places, int first, boolean sorted, long lastPlace) {
         if (!sorted) {
             PlaceSort.byTimeAndStamp(cache, places, first);
@@ -143,9 +129,10 @@ public final class CacheRuns {
         return new CacheRuns(cache, places, first, unique, lastPlace);
     }
 
-    private static long[] grown(long[] places) {
-        long[] larger = new long[2 * places.length];
-        System.arraycopy(places, 0, larger, places.length, places.length);
+    /** With so much more room at its beginning. */
+    static long[] grown(long[] full, int more) {
+        long[] larger = new long[more + full.length];
+        System.arraycopy(full, 0, larger, more, full.length);
         return larger;
     }
 
@@ -262,7 +249,7 @@ public final class CacheRuns {
 
     private Map<Integer, long[]> split() {
         int shape = cache.shapeNumber(places[first]);
-        int end = first + 1;
+        int end = knownTimes == null ? first + 1 : places.length;
         while (end < places.length && cache.shapeNumber(places[end]) == shape) {
             end++;
         }
@@ -294,7 +281,7 @@ public final class CacheRuns {
             if (!feed.isEmpty()) {
                 // Rows of one time in different runs still compete: each run is its own source.
                 boolean ownTimes = unique || isUnique(cache, rows.getValue(), 0);
-                to.add(new CacheRun(cache, shape, feed, rows.getValue(), ownTimes));
+                to.add(new CacheRun(cache, shape, feed, rows.getValue(), knownTimes, ownTimes));
             }
         }
     }

@@ -9,7 +9,6 @@ import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.IntIterator;
@@ -62,6 +61,7 @@ public final class RowCache {
     private final RowLayouts layouts = new RowLayouts();
     private final StampTable stamps = new StampTable(4);
     private final StampTrail trail = new StampTrail();
+    private final ReadCost readCost = new ReadCost();
     private volatile long minTime = Long.MAX_VALUE;
     private volatile long maxTime = Long.MIN_VALUE;
     private volatile long[][] chunks = new long[4][];
@@ -389,34 +389,13 @@ public final class RowCache {
         return byId.get(id);
     }
 
-    /**
-     * Brings the rows of some series near the processor, a row of each in turn. Each row tells
-     * where the one before it stands, so on the way through one series memory is waited for at
-     * each; here it is asked for one row of every series at a time.
-     *
-     * @param from the oldest time that will be read
-     */
-    public void fetch(List<CachedSeries> some, long from) {
-        long[] places = new long[some.size()];
-        long[] oldest = new long[places.length];
-        for (int i = 0; i < places.length; i++) {
-            places[i] = some.get(i).tail();
-            oldest[i] = some.get(i).oldestBefore(from);
-        }
-        while (stepBack(places, oldest)) {
-            // The rows are read, that is all.
-        }
+    ReadCost readCost() {
+        return readCost;
     }
 
-    private boolean stepBack(long[] places, long[] oldest) {
-        boolean any = false;
-        for (int i = 0; i < places.length; i++) {
-            if (places[i] != CachedSeries.NO_ROW) {
-                places[i] = time(places[i]) < oldest[i] ? CachedSeries.NO_ROW : before(places[i]);
-                any = true;
-            }
-        }
-        return any;
+    /** See {@link ReadCost}; for any thread, which may miss the newest rows. */
+    public boolean isReadOften() {
+        return readCost.exceedsFlushOf(rows, series.size());
     }
 
     public boolean isEmpty() {
@@ -492,21 +471,36 @@ public final class RowCache {
         return false;
     }
 
+    long[] chunkOf(long place) {
+        return chunks[(int) (place >>> CHUNK_BITS)];
+    }
+
     long time(long place) {
-        return chunks[(int) (place >>> CHUNK_BITS)][offset(place)];
+        return chunkOf(place)[offset(place)];
     }
 
     int shapeNumber(long place) {
-        int number = layoutNumber(chunks[(int) (place >>> CHUNK_BITS)], offset(place));
+        int number = layoutNumber(chunkOf(place), offset(place));
         return layouts.get(number).shapeNumber();
     }
 
     int stampNumber(long place) {
-        return (int) chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 2];
+        return (int) chunkOf(place)[offset(place) + 2];
     }
 
     long before(long place) {
-        return chunks[(int) (place >>> CHUNK_BITS)][offset(place) + 1] >> LAYOUT_BITS;
+        return placeIn(chunkOf(place)[offset(place) + 1]);
+    }
+
+    /**
+     * @param link the second long of a row
+     */
+    static long placeIn(long link) {
+        return link >> LAYOUT_BITS;
+    }
+
+    static int layoutIn(long link) {
+        return (int) link & (1 << LAYOUT_BITS) - 1;
     }
 
     /** Reads a column of some rows of one shape. */
@@ -524,12 +518,25 @@ public final class RowCache {
     }
 
     /**
+     * The same where all have one layout: their heads, often in another cache line, are not read.
+     */
+    void valuesOfOneLayout(long[] places, int column, long[] into) {
+        long[][] known = chunks;
+        RowLayout layout = layouts.get(layoutNumber(chunkOf(places[0]), offset(places[0])));
+        for (int i = 0; i < places.length; i++) {
+            into[i] =
+                    layout.value(
+                            known[(int) (places[i] >>> CHUNK_BITS)], offset(places[i]), column);
+        }
+    }
+
+    /**
      * Reads some columns of a row.
      *
      * @param columns negative where none is wanted
      */
     void values(long place, int[] columns, long[] into) {
-        long[] rowsChunk = chunks[(int) (place >>> CHUNK_BITS)];
+        long[] rowsChunk = chunkOf(place);
         RowLayout layout = layouts.get(layoutNumber(rowsChunk, offset(place)));
         for (int i = 0; i < columns.length; i++) {
             into[i] = columns[i] < 0 ? 0 : layout.value(rowsChunk, offset(place), columns[i]);
@@ -537,10 +544,10 @@ public final class RowCache {
     }
 
     private static int layoutNumber(long[] rowsChunk, int at) {
-        return (int) rowsChunk[at + 1] & (1 << LAYOUT_BITS) - 1;
+        return layoutIn(rowsChunk[at + 1]);
     }
 
-    private static int offset(long place) {
+    static int offset(long place) {
         return (int) place & (1 << CHUNK_BITS) - 1;
     }
 

@@ -65,7 +65,8 @@ final class IdleFlush {
     }
 
     /**
-     * Flushes what has paused for long enough, and what never pauses and keeps the journal long.
+     * Flushes what has paused for long enough, and what never pauses and keeps the journal long or
+     * is read often.
      */
     void look() {
         boolean merging = false;
@@ -79,6 +80,8 @@ final class IdleFlush {
                         idle || full && paused >= SHORT_PAUSE.toMillis() || shard.holdsUpJournal();
                 if (due && shard.hasUnflushedRows()) {
                     shard.flushToRest();
+                } else if (shard.isCacheReadOften() && !isStarting()) {
+                    shard.flush();
                 }
                 if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();
@@ -95,9 +98,12 @@ final class IdleFlush {
 
     /** A start counts as a write for a moment: the first queries need the cores. */
     private long pausedMillis(LocalShard shard) {
-        long now = clock.millis();
-        boolean starting = now >= beganMillis && now - beganMillis < SHORT_PAUSE.toMillis();
-        return now - Math.max(shard.lastWriteMillis(), starting ? beganMillis : 0);
+        return clock.millis() - Math.max(shard.lastWriteMillis(), isStarting() ? beganMillis : 0);
+    }
+
+    private boolean isStarting() {
+        long since = clock.millis() - beganMillis;
+        return since >= 0 && since < SHORT_PAUSE.toMillis();
     }
 
     /** Has its files merged, if that is due. */

@@ -477,6 +477,11 @@ public final class LocalShard implements Shard {
         return !state.active().isEmpty();
     }
 
+    /** Whether reads would gain more from a flush than it costs; takes no lock. */
+    public boolean isCacheReadOften() {
+        return state.active().isReadOften();
+    }
+
     public boolean hasUnflushedRows() {
         return state.hasUnflushedRows();
     }

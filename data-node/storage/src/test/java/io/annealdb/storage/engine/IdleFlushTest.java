@@ -6,9 +6,11 @@ import com.codahale.metrics.MetricRegistry;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.ShardView;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.shard.HeldShard;
@@ -119,6 +121,33 @@ class IdleFlushTest {
 
         assertThat(shard.cacheSize().heap()).isGreaterThan(IdleFlush.FILE_BYTES_MIN);
         assertThat(shard.hasUnflushedRows()).isTrue();
+        fixture.engine.close();
+    }
+
+    @Test
+    void aShardThatNeverPausesIsFlushedOnceItsRowsAreReadAgainAndAgain() throws Exception {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        LocalShard shard = TestEngine.opened(fixture.shard);
+        for (int round = 0; round < 200; round++) {
+            shard.store(CacheReliefTest.round(round, 200, 1, "h"));
+        }
+        var all =
+                new ShardView.Scan(
+                        new SeriesPredicate.Every(),
+                        List.of("f1000"),
+                        Long.MIN_VALUE,
+                        Long.MAX_VALUE,
+                        true);
+
+        int reads = 0;
+        for (; reads < 20 && shard.hasUnflushedRows(); reads++) {
+            try (ShardView view = shard.view()) {
+                view.scan(all).forEachRemaining(run -> {});
+            }
+            lookAfter(Instant.EPOCH.minus(PAUSE), PAUSE, shard);
+        }
+
+        assertThat(reads).isBetween(5, 10);
         fixture.engine.close();
     }
 

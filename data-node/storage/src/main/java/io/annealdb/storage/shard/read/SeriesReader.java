@@ -8,7 +8,6 @@ import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockReader;
 import io.annealdb.storage.cache.CacheRuns;
-import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
@@ -19,6 +18,7 @@ import io.annealdb.storage.merge.SeriesMerge;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class SeriesReader {
     private final Snapshot snapshot;
     private final ColumnArrays arrays;
     private final BlockReader[] files;
-    private final List<Snapshot.Part> caches;
+    private final CachedRows caches;
     private final SeriesPlaces places;
     private final MergedRows rows = new MergedRows();
     private final SeriesMerge merge = new SeriesMerge(rows);
@@ -59,7 +59,7 @@ public final class SeriesReader {
     SeriesReader(Snapshot snapshot, boolean counted, ColumnArrays arrays, SeriesPlaces places) {
         this.snapshot = snapshot;
         this.arrays = arrays;
-        this.caches = snapshot.caches();
+        this.caches = new CachedRows(snapshot);
         this.places = places;
         this.files = new BlockReader[snapshot.files().size()];
         for (int file = 0; file < files.length; file++) {
@@ -118,7 +118,7 @@ public final class SeriesReader {
     }
 
     public void startAll(SeriesKey key, int id, Wanted wanted, List<Delete> deletes) {
-        startAll(id, cached(id, wanted), wanted, deletes);
+        startAll(id, caches.of(id, wanted), wanted, deletes);
     }
 
     /** The same with some rows of caches in place of all. */
@@ -156,7 +156,7 @@ public final class SeriesReader {
             Wanted wanted,
             SeriesMerge.Shortcut shortcut) {
         List<Delete> deletes = snapshot.deletesFor(key, id, wanted.from(), wanted.to());
-        start(lanes, id, cached(id, wanted), deletes, wanted, shortcut);
+        start(lanes, id, caches.of(id, wanted), deletes, wanted, shortcut);
     }
 
     /**
@@ -182,7 +182,7 @@ public final class SeriesReader {
         if (holder == null
                 || holder.index().minTime(only) < wanted.from()
                 || holder.index().maxTime(only) > wanted.to()
-                || mayBeCached(id, wanted)
+                || caches.mayHave(id, wanted)
                 || !snapshot.deletesFor(key, id, wanted.from(), wanted.to()).isEmpty()) {
             return null;
         }
@@ -202,7 +202,7 @@ public final class SeriesReader {
 
     /** All that a series has in some lanes, not loaded. */
     List<Run> runs(Shape.Column[] lanes, int id, Wanted wanted) {
-        return runs(lanes, id, cached(id, wanted), wanted);
+        return runs(lanes, id, caches.of(id, wanted), wanted);
     }
 
     private List<Run> runs(Shape.Column[] lanes, int id, List<CacheRuns> cached, Wanted wanted) {
@@ -253,32 +253,8 @@ public final class SeriesReader {
         return blocks.overlaps(block, wanted.from(), wanted.to()) && !leftOut.get(block);
     }
 
-    private boolean mayBeCached(int id, Wanted wanted) {
-        for (Snapshot.Part part : caches) {
-            CachedSeries series = part.held(id);
-            if (series != null
-                    && series.minTime() <= wanted.to()
-                    && wanted.from() <= series.maxTime()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private List<CacheRuns> cached(int id, Wanted wanted) {
-        List<CacheRuns> found = List.of();
-        for (Snapshot.Part part : caches) {
-            CachedSeries series = part.held(id);
-            if (series != null) {
-                CacheRuns runs =
-                        CacheRuns.gather(
-                                part.cache(), series, part.mark(), wanted.from(), wanted.to());
-                if (!runs.isEmpty()) {
-                    found = found.isEmpty() ? new ArrayList<>(2) : found;
-                    found.add(runs);
-                }
-            }
-        }
-        return found;
+    /** As {@link CachedRows#readingAhead}. */
+    Iterator<Candidate> readingAhead(Candidates series, Wanted wanted) {
+        return caches.readingAhead(series, wanted);
     }
 }

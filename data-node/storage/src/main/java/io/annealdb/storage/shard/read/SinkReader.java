@@ -55,7 +55,7 @@ final class SinkReader {
 
     /** In the order in which they are to be read. */
     Iterator<Candidate> iterate(Candidates series) {
-        return edges == null ? PrefetchedSeries.of(snapshot, series, wanted) : series.iterator();
+        return edges == null ? reader.readingAhead(series, wanted) : series.iterator();
     }
 
     void read(Candidate series, ScanLanes lanes) {

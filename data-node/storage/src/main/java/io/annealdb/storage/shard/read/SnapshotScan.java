@@ -49,8 +49,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
         this.wanted = SeriesReader.Wanted.of(scan);
-        this.series =
-                rowsMax == 1 ? series.iterator() : PrefetchedSeries.of(snapshot, series, wanted);
+        this.series = rowsMax == 1 ? series.iterator() : reader.readingAhead(series, wanted);
         this.edges =
                 rowsMax == 1 && picker == null
                         ? new BlockEdges(snapshot, wanted, places, reader)

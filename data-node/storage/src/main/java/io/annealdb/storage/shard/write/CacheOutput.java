@@ -1,12 +1,14 @@
 package io.annealdb.storage.shard.write;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.block.BlockFileWriter;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
+import io.annealdb.storage.cache.RowWalk;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.merge.MergedRows;
@@ -23,8 +25,6 @@ final class CacheOutput {
     /** So many series at once have their rows fetched: they must fit into the processor's cache. */
     private static final int FETCHED = 8;
 
-    private final RowCache cache;
-    private final long mark;
     private final KeptDeletes kept;
     private final BlockFileWriter writer;
     private final MergedRows rows = new MergedRows();
@@ -32,9 +32,8 @@ final class CacheOutput {
     private final LaneUnions unions = new LaneUnions();
     private final LaneColumns columns = new LaneColumns();
 
-    private CacheOutput(RowCache cache, long mark, KeptDeletes kept, BlockFileWriter writer) {
-        this.cache = cache;
-        this.mark = mark;
+    private CacheOutput(KeptDeletes kept, BlockFileWriter writer) {
+
         this.kept = kept;
         this.writer = writer;
     }
@@ -71,23 +70,28 @@ final class CacheOutput {
             long statisticsBytesMax,
             BlockFileWriter writer)
             throws IOException {
-        CacheOutput output = new CacheOutput(cache, mark, kept, writer);
+        CacheOutput output = new CacheOutput(kept, writer);
         writer.expect(sorted.size());
         int written = 0;
         while (written < sorted.size() && writer.statisticsBytes() < statisticsBytesMax) {
             List<CachedSeries> some =
                     sorted.subList(written, Math.min(written + FETCHED, sorted.size()));
-            cache.fetch(some, Long.MIN_VALUE);
-            for (CachedSeries series : some) {
-                output.write(series);
+            List<RowWalk> walks =
+                    Each.map(
+                            some,
+                            series ->
+                                    new RowWalk(
+                                            cache, series, mark, Long.MIN_VALUE, Long.MAX_VALUE));
+            RowWalk.advance(walks);
+            for (RowWalk walk : walks) {
+                output.write(walk.series(), walk.finish());
             }
             written += some.size();
         }
         return written;
     }
 
-    private void write(CachedSeries series) throws IOException {
-        CacheRuns held = CacheRuns.gather(cache, series, mark, Long.MIN_VALUE, Long.MAX_VALUE);
+    private void write(CachedSeries series, CacheRuns held) throws IOException {
         if (held.isEmpty()) {
             return;
         }

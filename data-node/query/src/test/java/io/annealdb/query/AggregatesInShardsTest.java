@@ -42,6 +42,11 @@ class AggregatesInShardsTest {
                 "SELECT min(i), * FROM m GROUP BY z ORDER BY time DESC",
                 "SELECT last(i), f, z, nowhere FROM m WHERE f < 9",
                 "SELECT last(*) FROM m GROUP BY h",
+                "SELECT last(nowhere), last(i), count(h) FROM m GROUP BY z",
+                "SELECT percentile(f, 50), max(nowhere) FROM m",
+                "SELECT max(f), count(nowhere) FROM m WHERE time < 300 GROUP BY time(20ns) LIMIT 3",
+                "SELECT sum(f), derivative(sum(f)) FROM m WHERE time > 95 AND time < 235 GROUP BY time(40ns), z",
+                "SELECT sum(f), moving_average(median(i), 2) FROM m WHERE time > 95 AND time < 215 GROUP BY time(40ns) ORDER BY time DESC",
                 "SELECT first(i), s, h FROM m WHERE time > 10 GROUP BY z ORDER BY time DESC",
                 "SELECT first(b), h FROM m WHERE time >= 30 AND time < 300 GROUP BY time(50ns)",
                 "SELECT top(i, 7), h, f FROM m",
@@ -117,5 +122,32 @@ class AggregatesInShardsTest {
         String statement = "SELECT count(f) FROM m WHERE i = 1" + " OR i = 7".repeat(terms);
         assertThat(Answer.of(cluster(2), statement))
                 .isEqualTo(Answer.of(cluster(2), "SELECT count(f) FROM m WHERE i = 1"));
+    }
+
+    @Test
+    void percentilesOfOneFieldKeepItsValuesOnce() {
+        FakeCluster cluster = new FakeCluster(100_000, 1, 1_000).create("db");
+        for (int row = 0; row < 10_000; row++) {
+            cluster.write("db", "m v=" + (1 + row * 7 % 10_000) * 1_001 + "i " + row);
+        }
+        QueryMemory small = new QueryMemory(500_000, 500_000);
+        QueryContext context =
+                new QueryContext(
+                        "db", null, 0, QueryLimits.NONE, () -> false, small.enter(), note -> {});
+
+        assertThat(
+                        Answer.of(
+                                cluster,
+                                "SELECT percentile(v, 0), percentile(v, 1), percentile(v, 5), percentile(v, 9), percentile(v, 100) FROM m",
+                                context))
+                .endsWith(" 100100 500500 900900 10010000");
+    }
+
+    @Test
+    void aSubquerysOldestBucketCountsBesideADerivativeWhereTimeDescends() {
+        String statement =
+                "SELECT derivative(max(x)), count(x) FROM (SELECT max(f) AS x FROM m GROUP BY time(50ns) ORDER BY time DESC) WHERE time > 70 AND time < 200 GROUP BY time(50ns) ORDER BY time DESC";
+
+        assertThat(Answer.of(cluster(2), statement)).contains("| 50 ").endsWith(" 1");
     }
 }

@@ -96,6 +96,7 @@ public record Aggregation(
      */
     boolean takesSummaries() {
         return !filtersRows()
+                && hasOneLookback()
                 && (portable()
                         || hasOnly(
                                 call ->
@@ -106,12 +107,17 @@ public record Aggregation(
 
     /** Whether nodes of all releases compute it. */
     public boolean isBasic() {
-        return beside.isEmpty() && !filtersRows() && portable();
+        return beside.isEmpty() && !filtersRows() && portable() && hasOneLookback();
+    }
+
+    /** Whether all calls read the same time: one in a derivative() needs a bucket more. */
+    public boolean hasOneLookback() {
+        return hasOnly(call -> call.lookback() == times.lookback());
     }
 
     /** Which of the rows that count of a series decides all calls, if it has a value for each. */
     RowSink.Edge edge() {
-        if (times.interval() > 0) {
+        if (times.interval() > 0 || times.lookback() > 0) {
             return RowSink.Edge.NONE;
         }
         if (hasOnly(call -> call.function().equals("last"))) {
@@ -212,9 +218,7 @@ public record Aggregation(
 
     private boolean hasOnly(Predicate<Aggregate> kind) {
         for (Aggregate call : calls) {
-            if (!kind.test(call)
-                    || !call.argument().field()
-                    || call.lookback() != times.lookback()) {
+            if (!kind.test(call) || !call.argument().field()) {
                 return false;
             }
         }

@@ -1,6 +1,5 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
@@ -18,17 +17,26 @@ import java.util.Optional;
 /**
  * An {@link Aggregation} as bytes. One that is not basic has a second part, which a node of an
  * earlier release rejects as malformed: so it never answers without the filter, or without the
- * subquery of the third part.
+ * subquery of the third part. The same goes for the mark, which it takes for a number of tags.
  *
  * <pre>
+ *   [ mark, lookback of each call ]
  *   tags, calls, times [ parameter and tags of each call, columns beside, filter [ subquery ] ]
  * </pre>
  */
 final class AggregationCodec {
+    private static final long LOOKBACKS_MARK = Integer.MAX_VALUE;
+
     private AggregationCodec() {}
 
     static byte[] encode(Aggregation what) {
         ByteWriter out = new ByteWriter(256);
+        if (!what.hasOneLookback()) {
+            long most = what.times().boundedLookback();
+            out.writeUnsigned(LOOKBACKS_MARK);
+            FilterCodec.list(
+                    what.calls(), out, call -> out.writeUnsigned(Math.min(most, call.lookback())));
+        }
         FilterCodec.list(what.tags(), out, out::writeText);
         FilterCodec.list(
                 what.calls(),
@@ -75,7 +83,11 @@ final class AggregationCodec {
     static Aggregation decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes, 0, bytes.length);
         try {
-            Aggregation decoded = basic(in);
+            boolean marked =
+                    new ByteReader(bytes, 0, bytes.length).readUnsigned() == LOOKBACKS_MARK;
+            in.skipNumbers(marked ? 1 : 0);
+            Aggregation decoded =
+                    basic(in, marked ? FilterCodec.list(in, in::readUnsigned) : List.of());
             if (in.remaining() > 0) {
                 decoded = extended(decoded, in);
             }
@@ -96,7 +108,10 @@ final class AggregationCodec {
         }
     }
 
-    private static Aggregation basic(ByteReader in) {
+    /**
+     * @param lookbacks by call; none where all have that of the times
+     */
+    private static Aggregation basic(ByteReader in, List<Long> lookbacks) {
         List<String> tags = FilterCodec.list(in, in::readText);
         List<Call> calls =
                 FilterCodec.list(
@@ -112,10 +127,13 @@ final class AggregationCodec {
                 new TimeBuckets(in.readUnsigned(), in.readZigzag(), ZoneId.of(in.readText()));
         boolean ascending = in.readByte() == 1;
         long lookback = in.readUnsigned();
+        List<Aggregate> aggregates = new ArrayList<>();
+        for (int i = 0; i < calls.size(); i++) {
+            aggregates.add(
+                    calls.get(i).lookingBack(i < lookbacks.size() ? lookbacks.get(i) : lookback));
+        }
         return new Aggregation(
-                tags,
-                Each.map(calls, call -> call.lookingBack(lookback)),
-                new ReadTimes(min, max, buckets, ascending, lookback));
+                tags, aggregates, new ReadTimes(min, max, buckets, ascending, lookback));
     }
 
     private static Aggregation extended(Aggregation basic, ByteReader in) {

@@ -5,6 +5,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpilledBlocks;
+import io.annealdb.query.exec.HeldGroups.Stretch;
 import io.annealdb.query.partial.PickedRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,9 @@ import java.util.List;
  * one thread.
  *
  * <pre>
- *   a small group in a run:  0 │ 1 bucket │ 1 bucket ... │ 0
+ *   a small group in a run:  0 │ number of buckets │ bucket ...
  *   a large one:             number of pieces │ where each lies
- *   a piece:                 1 bucket │ 1 bucket ...
+ *   a piece:                 bucket ...
  * </pre>
  */
 final class BucketStore {
@@ -33,7 +34,7 @@ final class BucketStore {
      * @param first the start of the first, in the order of the answer
      * @param heapBytes what they take once they are read, about
      */
-    record Piece(long offset, int length, long first, long last, long heapBytes) {}
+    record Piece(long offset, int length, int count, long first, long last, long heapBytes) {}
 
     private record Loaded(Piece piece, GroupStates states) {}
 
@@ -90,17 +91,20 @@ final class BucketStore {
      */
     List<Piece> write(HeldGroups groups, int group, ByteWriter record) {
         List<Piece> pieces = groups.pieces(group);
+        Stretch held = groups.inMemory(group);
+        int[] slots = held.states().inOrder(held.group());
         if (pieces.isEmpty()) {
-            pieces = save(groups.states(), group, true);
+            pieces = save(held.states(), slots, true);
         }
         record.writeUnsigned(pieces.size());
         if (pieces.isEmpty()) {
+            record.writeUnsigned(slots.length);
             record.writeBytes(buckets.array(), 0, buckets.size());
-            record.writeByte(0);
         }
         for (Piece piece : pieces) {
             record.writeUnsigned(piece.offset);
             record.writeUnsigned(piece.length);
+            record.writeUnsigned(piece.count);
             record.writeLong(piece.first);
             record.writeLong(piece.last);
             record.writeUnsigned(piece.heapBytes);
@@ -112,7 +116,7 @@ final class BucketStore {
     void read(ByteReader record, HeldGroups groups, int group) {
         int count = (int) record.readUnsigned();
         if (count == 0) {
-            load(record, groups.states(), group);
+            groups.load(group, (int) record.readUnsigned(), record, spill);
             return;
         }
         List<Piece> pieces = new ArrayList<>(count);
@@ -120,6 +124,7 @@ final class BucketStore {
             pieces.add(
                     new Piece(
                             record.readUnsigned(),
+                            (int) record.readUnsigned(),
                             (int) record.readUnsigned(),
                             record.readLong(),
                             record.readLong(),
@@ -129,15 +134,14 @@ final class BucketStore {
     }
 
     /** Writes a group in pieces, however small it is. */
-    List<Piece> save(GroupStates states, int group) {
-        return save(states, group, false);
+    List<Piece> save(Stretch group) {
+        return save(group.states(), group.states().inOrder(group.group()), false);
     }
 
     /**
      * @param unlessSmall whether a group of less than a piece stays in {@link #buckets}
      */
-    private List<Piece> save(GroupStates states, int group, boolean unlessSmall) {
-        int[] slots = states.inOrder(group);
+    private List<Piece> save(GroupStates states, int[] slots, boolean unlessSmall) {
         long apartFrom =
                 states.spillable(slots) > pieceBytes()
                         ? Math.min(APART_BYTES_MIN, pieceBytes())
@@ -148,12 +152,13 @@ final class BucketStore {
         int from = 0;
         for (int at = 0; at < slots.length; at++) {
             int before = buckets.size();
-            buckets.writeByte(1);
+
             long more = states.save(slots[at], buckets, spill, apartFrom);
             if (at > from && heapBytes + more > pieceBytes()) {
                 pieces.add(
                         cut(
                                 before,
+                                at - from,
                                 states.start(slots[from]),
                                 states.start(slots[at - 1]),
                                 heapBytes));
@@ -164,15 +169,27 @@ final class BucketStore {
         }
         if (slots.length > 0 && !(unlessSmall && from == 0 && heapBytes <= pieceBytes())) {
             long last = states.start(slots[slots.length - 1]);
-            pieces.add(cut(buckets.size(), states.start(slots[from]), last, heapBytes));
+            pieces.add(
+                    cut(
+                            buckets.size(),
+                            slots.length - from,
+                            states.start(slots[from]),
+                            last,
+                            heapBytes));
         }
         return pieces;
     }
 
     /** Moves the first bytes of {@link #buckets} to disk. */
-    private Piece cut(int length, long first, long last, long heapBytes) {
+    private Piece cut(int length, int count, long first, long last, long heapBytes) {
         Piece piece =
-                new Piece(spill.append(buckets.array(), length), length, first, last, heapBytes);
+                new Piece(
+                        spill.append(buckets.array(), length),
+                        length,
+                        count,
+                        first,
+                        last,
+                        heapBytes);
         int rest = buckets.size() - length;
         buckets.clear();
         buckets.writeBytes(buckets.array(), length, length + rest);
@@ -182,14 +199,9 @@ final class BucketStore {
     /** The buckets of a piece, as those of group 0; the caller's own. */
     GroupStates load(Piece piece) {
         GroupStates states = empty();
-        load(new ByteReader(spill.read(piece.offset, piece.length), 0, piece.length), states, 0);
+        ByteReader in = new ByteReader(spill.read(piece.offset, piece.length), 0, piece.length);
+        states.load(0, piece.count, in, spill);
         return states;
-    }
-
-    private void load(ByteReader in, GroupStates states, int group) {
-        while (in.remaining() > 0 && in.readByte() == 1) {
-            states.load(group, in, spill);
-        }
     }
 
     /** The same for whoever takes results out of them: several may get the same. */

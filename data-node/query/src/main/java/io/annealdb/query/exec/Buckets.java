@@ -11,6 +11,8 @@ import java.util.Arrays;
  * hash table finds slots, and the lists lose their order.
  */
 final class Buckets {
+    static final int SLOT_BYTES = 2 * Integer.BYTES + Long.BYTES;
+
     private static final int NONE = -1;
 
     /** How far a search may walk on average. */
@@ -38,6 +40,15 @@ final class Buckets {
         this.ascending = ascending;
     }
 
+    /** How many slots there is room for. */
+    int capacity() {
+        return starts.length;
+    }
+
+    long tableBytes() {
+        return (long) Integer.BYTES * table.length;
+    }
+
     /** How many slots there are. */
     int size() {
         return size;
@@ -49,6 +60,79 @@ final class Buckets {
             last = find(group, start);
         }
         return last;
+    }
+
+    /** The same of several buckets; fastest if they are in order. */
+    void slots(int group, long[] wanted, int count, int[] into) {
+        int at = 0;
+        while (at < count) {
+            int known = size;
+            into[at] = slot(group, wanted[at]);
+            boolean appended = size > known && inOrder && last == tails[group];
+            at =
+                    appended
+                            ? appendLater(wanted, at + 1, count, into)
+                            : follow(wanted, at + 1, count, into);
+        }
+    }
+
+    /**
+     * Goes on after the last slot while the list has those wanted; returns the first that is left.
+     */
+    private int follow(long[] wanted, int from, int to, int[] into) {
+        int adjacent = from == to ? 0 : adjacent(wanted, from, to);
+        int slot = last;
+        int at = from;
+        for (; at < from + adjacent; at++) {
+            into[at] = ++slot;
+        }
+        for (; at < to && starts[next[slot]] == wanted[at]; at++) {
+            slot = next[slot];
+            into[at] = slot;
+        }
+        stepsLeft += (long) STEPS_A_SEARCH * (at - from);
+        last = slot;
+        return at;
+    }
+
+    /** How many of those wanted have the slots right after the last one. */
+    private int adjacent(long[] wanted, int from, int to) {
+        int differs = Arrays.mismatch(wanted, from, to, starts, last + 1, size);
+        int end = last + (differs < 0 ? to - from : differs);
+        int otherGroup = Arrays.mismatch(groups, last, end, groups, last + 1, end + 1);
+        return otherGroup < 0 ? end - last : otherGroup;
+    }
+
+    /**
+     * Extends the list whose tail is the last slot while time goes on; returns the first that is
+     * left.
+     */
+    private int appendLater(long[] wanted, int from, int to, int[] into) {
+        reserve(size + to - from);
+        int group = groups[last];
+        int first = next[last];
+        int at = from;
+        for (; at < to && isAfter(wanted[at], wanted[at - 1]); at++) {
+            next[size - 1] = size;
+            groups[size] = group;
+            starts[size] = wanted[at];
+            into[at] = size++;
+        }
+        stepsLeft += (long) STEPS_A_SEARCH * (at - from);
+        last = size - 1;
+        next[last] = first;
+        tails[group] = last;
+        return at;
+    }
+
+    /** Makes room for so many slots in all. */
+    void reserve(int slots) {
+        if (slots > starts.length) {
+            int capacity = Math.max(slots, 2 * starts.length);
+            groups = Arrays.copyOf(groups, capacity);
+            starts = Arrays.copyOf(starts, capacity);
+            next = Arrays.copyOf(next, capacity);
+        }
     }
 
     private int find(int group, long start) {
@@ -102,11 +186,7 @@ final class Buckets {
      * @param before the slot that the new one follows; {@link #NONE} if the group has none
      */
     private int insert(int group, long start, int before) {
-        if (size == starts.length) {
-            groups = Arrays.copyOf(groups, size * 2);
-            starts = Arrays.copyOf(starts, size * 2);
-            next = Arrays.copyOf(next, size * 2);
-        }
+        reserve(size + 1);
         groups[size] = group;
         starts[size] = start;
         if (before == NONE) {

@@ -68,18 +68,18 @@ final class GroupMerge implements Iterator<HeldGroups> {
             if (staysOnDisk.test(key)) {
                 some.leaveOnDisk(group, mergeOnDisk(key), store);
             } else {
-                merge(key, some.states(), group);
+                merge(key, some, group);
             }
         } while (!cursors.isEmpty() && some.heapBytes() < store.bytesInMemory() / 2);
         return some;
     }
 
-    private void merge(GroupKey key, GroupStates into, int group) {
+    private void merge(GroupKey key, HeldGroups into, int group) {
         long before = into.heapBytes();
         for (Cursor cursor = take(key); cursor != null; cursor = next(cursor, key)) {
-            into.merge(group, cursor.block.states(), cursor.group);
+            into.take(group, cursor.block, cursor.group);
             for (Piece piece : cursor.block.pieces(cursor.group)) {
-                into.merge(group, store.load(piece), 0);
+                into.merge(group, new HeldGroups.Stretch(store.load(piece), 0));
                 store.checkRoom(into.heapBytes() - before);
             }
         }
@@ -89,7 +89,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
         List<List<Piece>> runs = new ArrayList<>();
         for (Cursor cursor = take(key); cursor != null; cursor = next(cursor, key)) {
             List<Piece> pieces = cursor.block.pieces(cursor.group);
-            runs.add(pieces.isEmpty() ? store.save(cursor.block.states(), cursor.group) : pieces);
+            runs.add(pieces.isEmpty() ? store.save(cursor.block.inMemory(cursor.group)) : pieces);
         }
         return PieceMerge.of(runs, store);
     }

@@ -112,7 +112,7 @@ final class GroupRuns {
         KeySort.sort(keys, GroupKey::bytes);
         for (GroupKey key : keys) {
             int group = groups.numbers().find(key);
-            if (groups.states().hasRows(group) || !groups.pieces(group).isEmpty()) {
+            if (groups.hasRows(group) || !groups.pieces(group).isEmpty()) {
                 ByteWriter record = run.record();
                 record.writeBlock(key.bytes());
                 for (BucketStore.Piece piece : store.write(groups, group, record)) {

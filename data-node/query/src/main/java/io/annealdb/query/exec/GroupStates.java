@@ -16,7 +16,6 @@ import io.annealdb.query.partial.PortablePartial;
 import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.partial.Values;
-import io.annealdb.query.plan.BucketFinder;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.Times;
@@ -43,15 +42,18 @@ final class GroupStates {
     /** What a state that keeps values or points takes for a bucket, beside these. */
     private static final int KEEPER_BYTES = 250;
 
+    /** Of a state without slots. */
+    private static final int OBJECT_BYTES = 300;
+
     /** Of the results of one bucket that are made at once. */
     private static final int RUN_BYTES = 2 << 10;
 
     private final Aggregation what;
     private final boolean hasColumnsBeside;
     private final Buckets buckets;
-    private final BucketFinder finder;
+
     private final List<PartialAggregate> states = new ArrayList<>();
-    private final int[] withValues; // calls, of the run that is added
+
     private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
     /**
@@ -59,10 +61,10 @@ final class GroupStates {
      */
     GroupStates(Aggregation what, PickedRow beside) {
         this.what = what;
-        this.withValues = new int[what.calls().size()];
+
         this.hasColumnsBeside = !beside.columns().isEmpty();
         this.buckets = new Buckets(what.times().ascending());
-        this.finder = new BucketFinder(what.times().buckets());
+
         for (Aggregate call : what.calls()) {
             states.add(
                     call.argument().field()
@@ -74,7 +76,29 @@ final class GroupStates {
 
     /** What the states take, about. */
     long heapBytes() {
-        return (BUCKET_BYTES + (long) SLOT_BYTES * states.size()) * buckets.size() + valueBytes();
+        return bucketBytes(what) * buckets.size() + valueBytes();
+    }
+
+    /** The same of portable states, by the length of their arrays. */
+    long allocatedBytes() {
+        long ofSlot = Buckets.SLOT_BYTES;
+        for (int call = 0; call < states.size(); call++) {
+            ofSlot += portable(call).slotBytes();
+        }
+        return OBJECT_BYTES * (states.size() + 2L)
+                + ofSlot * buckets.capacity()
+                + buckets.tableBytes()
+                + valueBytes();
+    }
+
+    /** Without values that calls keep. */
+    static long bucketBytes(Aggregation what) {
+        return BUCKET_BYTES + (long) SLOT_BYTES * what.calls().size();
+    }
+
+    /** Of all groups. */
+    int bucketCount() {
+        return buckets.size();
     }
 
     /** What the points take that are picked in a bucket, on average. */
@@ -95,56 +119,62 @@ final class GroupStates {
     }
 
     /** Takes in a run: its first columns are the arguments of the aggregates, in order. */
-    void add(int group, SeriesColumns run) {
-        ReadTimes times = what.times();
-        int calls = findCallsWithValues(run);
-        int from = 0;
-        while (from < run.size()) {
-            long start = bucket(run.times()[from]);
-            int to = times.interval() == 0 ? run.size() : endOfBucket(run.times(), from, start);
-            int slot = buckets.slot(group, start);
-            for (int i = 0; i < calls; i++) {
-                add(withValues[i], slot, run, from, to);
+    void add(int group, SeriesColumns run, RunCutter cutter) {
+        if (run.size() == 0) {
+            return;
+        }
+        cutter.cut(run.times(), buckets, group);
+        int[] slots = cutter.hasShortSpans() ? cutter.slotsByRow() : null;
+        for (int call = 0; call < states.size(); call++) {
+            PartialAggregate state = states.get(call);
+            if (state == null || run.columns()[call].type() == null) {
+                continue;
             }
-            from = to;
+            state.reserve(buckets.capacity());
+            if (slots != null && (!readsLess(call) || areInRange(call, run.times()))) {
+                state.addRows(slots, run, call);
+            } else {
+                addSpans(call, cutter, run);
+            }
         }
     }
 
-    /** A run may have one field of hundreds, and many buckets. */
-    private int findCallsWithValues(SeriesColumns run) {
-        int count = 0;
-        for (int call = 0; call < withValues.length; call++) {
-            if (states.get(call) != null && run.columns()[call].type() != null) {
-                withValues[count++] = call;
-            }
-        }
-        return count;
+    /** Whether other calls see further back than this one. */
+    private boolean readsLess(int call) {
+        return what.calls().get(call).lookback() < what.times().lookback();
     }
 
-    /** The rows of a bucket that are in the range of the aggregate; others see further back. */
-    private void add(int call, int slot, SeriesColumns run, int from, int to) {
+    private boolean areInRange(int call, long[] times) {
+        return Arrays.stream(times).allMatch(time -> isInRange(call, time));
+    }
+
+    /** Only at the end where the answer begins: at the other, all calls read the same. */
+    private boolean isInRange(int call, long time) {
         ReadTimes times = what.times();
         long lookback = what.calls().get(call).lookback();
-        int first = from;
-        if (lookback < times.lookback()) {
-            long min = times.minTime(lookback);
-            long max = times.maxTime(lookback);
-            while (first < to && (run.times()[first] < min || run.times()[first] > max)) {
+        return times.ascending()
+                ? time >= times.minTime(lookback)
+                : time <= times.maxTime(lookback);
+    }
+
+    private void addSpans(int call, RunCutter cutter, SeriesColumns run) {
+
+        boolean readsLess = readsLess(call);
+        PartialAggregate state = states.get(call);
+        for (int span = 0; span < cutter.spans(); span++) {
+            int first = cutter.firstRow(span);
+            int to = cutter.firstRow(span + 1);
+            while (readsLess && first < to && !isInRange(call, run.times()[first])) {
                 first++;
             }
-        }
-        if (first < to) {
-            states.get(call).add(slot, run, call, first, to);
+            if (first < to) {
+                state.add(cutter.slot(span), run, call, first, to);
+            }
         }
     }
 
-    /** Takes in a run by what it comes to; false if its rows are needed. */
-    boolean takes(int group, SeriesSummary run, ColumnReader reader) {
-        ReadTimes times = what.times();
-        long start = bucket(run.minTime());
-        if (times.interval() > 0 && bucket(run.maxTime()) != start) {
-            return false;
-        }
+    /** Takes in a run of one bucket by what it comes to; false if its rows are needed. */
+    boolean takes(int group, long start, SeriesSummary run, ColumnReader reader) {
         int slot = buckets.slot(group, start);
         boolean ownTime = what.showsPointTime();
         for (int call = 0; call < states.size(); call++) {
@@ -166,6 +196,7 @@ final class GroupStates {
         return true;
     }
 
+    /** A percentile without a state of its own has that of the median. */
     private int indexOf(Aggregate call) {
         if (indexes == null) {
             indexes = new HashMap<>();
@@ -173,7 +204,8 @@ final class GroupStates {
                 indexes.putIfAbsent(what.calls().get(i), i);
             }
         }
-        return indexes.get(call);
+        Integer own = indexes.get(call);
+        return own != null ? own : indexes.get(call.asMedian());
     }
 
     private PortablePartial portable(int call) {
@@ -199,8 +231,9 @@ final class GroupStates {
     }
 
     /** Adds buckets that the group does not have. */
-    void read(int group, ByteReader in) {
-        for (int left = in.readCount(in.remaining(), "buckets"); left > 0; left--) {
+    void read(int group, int count, ByteReader in) {
+        reserveMore(count);
+        for (int left = count; left > 0; left--) {
             int slot = buckets.slot(group, in.readLong());
             for (int call = 0; call < states.size(); call++) {
                 states.get(call).receive(slot, in);
@@ -210,6 +243,11 @@ final class GroupStates {
 
     boolean hasRows(int group) {
         return buckets.any(group);
+    }
+
+    /** The slots of a group, in any order. */
+    int[] slots(int group) {
+        return buckets.of(group);
     }
 
     /** The slots of a group, in the order of the answer. */
@@ -232,15 +270,17 @@ final class GroupStates {
         long bytes = BUCKET_BYTES - out.size();
         out.writeLong(buckets.start(slot));
         for (PartialAggregate state : states) {
-            if (state != null) {
+            if (state instanceof PortablePartial) {
+                state.save(slot, out);
+                bytes += SLOT_BYTES;
+            } else if (state != null) {
                 long values = state.spillable(slot);
                 if (values > 0 && values >= apartFrom) {
                     state.spill(slot, spill);
                     values = 0;
                 }
                 state.save(slot, out);
-                bytes += SLOT_BYTES + values + state.pickedBytes(slot);
-                bytes += state instanceof PortablePartial ? 0 : KEEPER_BYTES;
+                bytes += SLOT_BYTES + KEEPER_BYTES + values + state.pickedBytes(slot);
             }
         }
         return bytes + out.size();
@@ -259,51 +299,53 @@ final class GroupStates {
     long spillable(int[] slots) {
         long bytes = 0;
         for (PartialAggregate state : states) {
-            for (int i = 0; state != null && i < slots.length; i++) {
+            boolean keepsValues = state != null && !(state instanceof PortablePartial);
+            for (int i = 0; keepsValues && i < slots.length; i++) {
                 bytes += state.spillable(slots[i]);
             }
         }
         return bytes;
     }
 
-    /** Adds a bucket that the group does not have. */
-    void load(int group, ByteReader in, Spill spill) {
-        int slot = buckets.slot(group, in.readLong());
-        for (PartialAggregate state : states) {
-            if (state != null) {
-                state.load(slot, in, spill);
+    /** Adds buckets that the group does not have. */
+    void load(int group, int count, ByteReader in, Spill spill) {
+        reserveMore(count);
+        for (int left = count; left > 0; left--) {
+            int slot = buckets.slot(group, in.readLong());
+            for (int call = 0; call < states.size(); call++) {
+                if (states.get(call) != null) {
+                    states.get(call).load(slot, in, spill);
+                }
             }
         }
     }
 
-    private long bucket(long time) {
-        return what.times().interval() == 0
-                ? what.times().bucket(time)
-                : finder.around(time).start(time);
-    }
-
-    private int endOfBucket(long[] times, int from, long start) {
-        long end = finder.around(times[from]).end(times[from]);
-        int to = from + 1;
-        while (to < times.length && times[to] >= start && times[to] < end) {
-            to++;
-        }
-        return to;
-    }
-
-    /** Takes in what a group has come to over other rows, in states of the same statement. */
-    void merge(int group, GroupStates others, int otherGroup) {
-        for (int slot : others.buckets.of(otherGroup)) {
-            mergeBucket(group, others, slot);
-        }
-    }
-
-    /** The same of one of their slots. */
-    void mergeBucket(int group, GroupStates others, int slot) {
-        int here = buckets.slot(group, others.buckets.start(slot));
+    /** Makes room for more buckets. */
+    void reserveMore(int count) {
+        buckets.reserve(buckets.size() + count);
         for (int call = 0; call < states.size(); call++) {
             if (states.get(call) != null) {
-                states.get(call).merge(here, others.states.get(call), slot);
+                states.get(call).reserve(buckets.capacity());
+            }
+        }
+    }
+
+    /** Takes in some slots of other states of the same statement. */
+    void merge(int group, GroupStates others, int[] theirs) {
+        long[] starts = new long[theirs.length];
+        for (int i = 0; i < theirs.length; i++) {
+            starts[i] = others.start(theirs[i]);
+        }
+        int[] slots = new int[theirs.length];
+        buckets.slots(group, starts, slots.length, slots);
+        for (int call = 0; call < states.size(); call++) {
+            PartialAggregate state = states.get(call);
+            PartialAggregate other = others.states.get(call);
+            if (state != null) {
+                state.reserve(buckets.capacity());
+                for (int i = 0; i < slots.length; i++) {
+                    state.merge(slots[i], other, theirs[i]);
+                }
             }
         }
     }
@@ -336,7 +378,7 @@ final class GroupStates {
             return out;
         }
         for (int slot : slots) {
-            for (PartialAggregate.Result result : state.results(slot)) {
+            for (PartialAggregate.Result result : state.results(slot, spec)) {
                 long time = ownTime ? result.time() : shownStart(buckets.start(slot));
                 out.add(time, result.value(), result.beside());
             }

@@ -104,7 +104,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (!takesSummaries) {
             return false;
         }
-        boolean taken = groups().states().takes(group(run.series()), run, reader());
+        boolean taken = groups().takes(group(run.series()), run, reader());
         notice();
         return taken;
     }
@@ -138,7 +138,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public void add(SeriesColumns run) {
         int group = group(run.series());
         if (group >= 0) {
-            groups().states().add(group, run);
+            groups().add(group, run);
             notice();
         }
     }
@@ -147,7 +147,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private void notice() {
         long bytes = groups().heapBytes();
         if (held.isDue(bytes)) {
-            long ofRows = closed ? groups().states().heapBytes() : bytes;
+            long ofRows = closed ? groups().stateBytes() : bytes;
             if (holding.spill().wants(bytes - held.notified(), ofRows) && !hasFewLarge()) {
                 makeRoom(bytes);
                 bytes = groups().heapBytes();
@@ -158,7 +158,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Moves long lists of values to disk; if that frees too little, all groups. */
     private void makeRoom(long bytes) {
-        groups().states().streamLongLists(holding.spill());
+        groups().shared().streamLongLists(holding.spill());
         if (groups().heapBytes() > bytes / 2) {
             writeDown();
         } else {
@@ -170,7 +170,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * Whether buckets would be as large again when they are read: then writing them gains nothing.
      */
     private boolean hasFewLarge() {
-        return groups().states().pickedBytesOfBucket()
+        return groups().shared().pickedBytesOfBucket()
                 > holding.spill().bytesInMemory() / BucketStore.LARGEST;
     }
 
@@ -179,7 +179,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
             runs = new GroupRuns(what, beside, holding.spill());
         }
         runs.add(groups());
-        groups = closed ? groups().withoutRows(what, beside) : new HeldGroups(what, beside);
+        groups = closed ? groups().withoutRows() : new HeldGroups(what, beside);
         series = null;
         held.release();
     }
@@ -234,10 +234,15 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private void merge(HeldGroups others) {
         for (int other = 0; other < others.size(); other++) {
             GroupKey key = others.numbers().key(other);
-            for (Stretch stretch : others.stretches(other)) {
-                int here = closed ? groups().numbers().find(key) : groups().numbers().of(key);
-                if (here >= 0) {
-                    groups().states().merge(here, stretch.states(), stretch.group());
+            if (closed && groups().numbers().find(key) < 0) {
+                continue;
+            }
+            if (others.pieces(other).isEmpty()) {
+                groups().take(groups().numbers().of(key), others, other);
+                notice();
+            } else {
+                for (Stretch stretch : others.stretches(other)) {
+                    groups().merge(groups().numbers().of(key), stretch);
                     notice();
                 }
             }
@@ -321,7 +326,11 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public StoredRun results(GroupKey group, StoredColumns columns, long[] buckets) {
         HeldGroups holder = read().holderOf(group);
         int number = holder.numbers().find(group);
-        return number < 0 ? null : holder.states().results(number, group, columns, buckets);
+        if (number < 0) {
+            return null;
+        }
+        Stretch all = holder.inMemory(number);
+        return all.states().results(all.group(), group, columns, buckets);
     }
 
     /** Whether each call has a result in the only group. */
@@ -339,13 +348,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /** When the point came that a call has picked in a group, as far as memory has it. */
     public OptionalLong pickedSoFar(GroupKey group, Aggregate call) {
         int number = groups().numbers().find(group);
-        return number < 0 ? OptionalLong.empty() : groups().states().pickedTime(number, call);
+        return number < 0 ? OptionalLong.empty() : groups().shared().pickedTime(number, call);
     }
 
     /** When the one point came that a call has picked over the whole range and the only group. */
     public OptionalLong pickedTime(Aggregate call) {
         HeldGroups all = read().groups();
-        return all.size() == 0 ? OptionalLong.empty() : all.states().pickedTime(0, call);
+        return all.size() == 0 ? OptionalLong.empty() : all.shared().pickedTime(0, call);
     }
 
     /**
@@ -404,7 +413,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
         while (in.readByte() == 1) {
             GroupKey key = GroupKey.read(in, what.tags());
-            totals.groups().states().read(totals.groups().numbers().of(key), in);
+            totals.groups().read(totals.groups().numbers().of(key), in);
         }
         in.end();
         return totals;

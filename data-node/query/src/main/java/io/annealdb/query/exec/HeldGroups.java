@@ -1,8 +1,13 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Lists;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.query.Spill;
 import io.annealdb.query.exec.BucketStore.Piece;
 import io.annealdb.query.partial.PickedRow;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,34 +15,175 @@ import java.util.Map;
 /**
  * Some groups of a statement, numbered from 0, and what their rows have come to: in memory, but for
  * large ones that were read from a run.
+ *
+ * <p>Groups with few buckets share their states, since there may be millions. One with many has its
+ * own: when parts and shards are merged most groups come from one of them, and move without a copy.
  */
 final class HeldGroups {
     private static final int PIECE_BYTES = 56;
 
+    /** From so many buckets on, states of its own add little to what a group takes. */
+    private static final int OWN_BUCKETS_MIN = 32;
+
     /** Some buckets of a group: those that have its number in these states. */
     record Stretch(GroupStates states, int group) {}
 
+    private final Aggregation what;
+    private final PickedRow beside;
     private final GroupNumbers numbers;
-    private final GroupStates states;
+    private final GroupStates shared;
+    private final boolean allowsOwn;
+    private final List<GroupStates> own = new ArrayList<>(); // by group; null where it has none
+    private long ownBytes;
+    private int ownBuckets;
+    private int groupsWithRows;
+    private RunCutter cutter; // null until rows come
     private Map<Integer, List<Piece>> onDisk = Map.of();
     private BucketStore store; // of those; null while there are none
     private long pieceCount;
 
     HeldGroups(Aggregation what, PickedRow beside) {
-        this(new GroupNumbers(), new GroupStates(what, beside));
+        this(what, beside, new GroupNumbers());
     }
 
-    private HeldGroups(GroupNumbers numbers, GroupStates states) {
+    private HeldGroups(Aggregation what, PickedRow beside, GroupNumbers numbers) {
+        this.what = what;
+        this.beside = beside;
         this.numbers = numbers;
-        this.states = states;
+        this.shared = new GroupStates(what, beside);
+        this.allowsOwn =
+                what.times().interval() > 0
+                        && !what.tags().isEmpty()
+                        && what.portable()
+                        && !beside.ofSubquery();
     }
 
     GroupNumbers numbers() {
         return numbers;
     }
 
-    GroupStates states() {
-        return states;
+    /** Of all groups where there is no GROUP BY time(), or a call keeps values or points. */
+    GroupStates shared() {
+        return shared;
+    }
+
+    /** The buckets of a group that are in memory. */
+    Stretch inMemory(int group) {
+        return own(group) == null ? new Stretch(shared, group) : new Stretch(own(group), 0);
+    }
+
+    private GroupStates own(int group) {
+        return group < own.size() ? own.get(group) : null;
+    }
+
+    boolean hasRows(int group) {
+        return own(group) == null ? shared.hasRows(group) : own(group).hasRows(0);
+    }
+
+    /** As {@link GroupStates#add}. */
+    void add(int group, SeriesColumns run) {
+        Stretch to = beginChange(group, averageBuckets());
+        to.states.add(to.group, run, cutter());
+        endChange(group);
+    }
+
+    /** As {@link GroupStates#takes}. */
+    boolean takes(int group, SeriesSummary run, ColumnReader reader) {
+        long start = cutter().bucket(run.minTime());
+        if (cutter().bucket(run.maxTime()) != start) {
+            return false;
+        }
+        Stretch to = beginChange(group, averageBuckets());
+        boolean taken = to.states.takes(to.group, start, run, reader);
+        endChange(group);
+        return taken;
+    }
+
+    private RunCutter cutter() {
+        if (cutter == null) {
+            cutter = new RunCutter(what.times());
+        }
+        return cutter;
+    }
+
+    /** Rounded up, and one more: series begin and end at slightly different times. */
+    private int averageBuckets() {
+        return groupsWithRows == 0 ? 0 : (shared.bucketCount() + ownBuckets) / groupsWithRows + 2;
+    }
+
+    /** Adds what {@link GroupStates#write} has written. */
+    void read(int group, ByteReader in) {
+        int count = in.readCount(in.remaining() / (Long.BYTES + what.calls().size()), "buckets");
+        Stretch to = beginChange(group, count);
+        to.states.read(to.group, count, in);
+        endChange(group);
+    }
+
+    /** As {@link GroupStates#load}. */
+    void load(int group, int count, ByteReader in, Spill spill) {
+        Stretch to = beginChange(group, count);
+        to.states.load(to.group, count, in, spill);
+        endChange(group);
+    }
+
+    /** Takes in the buckets that a group of others has in memory; they must not use it again. */
+    void take(int group, HeldGroups others, int other) {
+        if (allowsOwn && others.own(other) != null && isNew(group)) {
+            groupsWithRows++;
+            setOwn(group, others.own(other));
+            endChange(group);
+        } else {
+            merge(group, others.inMemory(other));
+        }
+    }
+
+    /** Takes in a copy of some buckets. */
+    void merge(int group, Stretch others) {
+        int[] slots = others.states.slots(others.group);
+        if (slots.length > 0) {
+            Stretch to = beginChange(group, slots.length);
+            to.states.merge(to.group, others.states, slots);
+            endChange(group);
+        }
+    }
+
+    private boolean isNew(int group) {
+        return own(group) == null && !shared.hasRows(group);
+    }
+
+    /**
+     * Own states are not counted until {@link #endChange}.
+     *
+     * @param expected how many buckets the group will have, if it is new
+     */
+    private Stretch beginChange(int group, int expected) {
+        count(own(group), -1);
+        if (allowsOwn && isNew(group)) {
+            groupsWithRows++;
+            if (expected >= OWN_BUCKETS_MIN) {
+                setOwn(group, new GroupStates(what, beside));
+                own(group).reserveMore(expected);
+            }
+        }
+        return inMemory(group);
+    }
+
+    private void endChange(int group) {
+        count(own(group), 1);
+    }
+
+    private void count(GroupStates states, int sign) {
+        if (states != null) {
+            ownBytes += sign * states.allocatedBytes();
+            ownBuckets += sign * states.bucketCount();
+        }
+    }
+
+    private void setOwn(int group, GroupStates states) {
+        while (own.size() <= group) {
+            own.add(null);
+        }
+        own.set(group, states);
     }
 
     int size() {
@@ -46,7 +192,12 @@ final class HeldGroups {
 
     /** What they take, about. */
     long heapBytes() {
-        return numbers.heapBytes() + states.heapBytes() + PIECE_BYTES * pieceCount;
+        return numbers.heapBytes() + stateBytes() + PIECE_BYTES * pieceCount;
+    }
+
+    /** The same of their states alone. */
+    long stateBytes() {
+        return shared.heapBytes() + ownBytes;
     }
 
     /** Notes where the buckets of a group lie, of which none is in memory. */
@@ -71,12 +222,12 @@ final class HeldGroups {
     List<Stretch> stretches(int group) {
         List<Piece> pieces = pieces(group);
         return pieces.isEmpty()
-                ? List.of(new Stretch(states, group))
+                ? List.of(inMemory(group))
                 : Lists.transform(pieces, piece -> new Stretch(store.shared(piece), 0));
     }
 
     /** The same groups, of which no row has come in. */
-    HeldGroups withoutRows(Aggregation what, PickedRow beside) {
-        return new HeldGroups(numbers, new GroupStates(what, beside));
+    HeldGroups withoutRows() {
+        return new HeldGroups(what, beside, numbers);
     }
 }

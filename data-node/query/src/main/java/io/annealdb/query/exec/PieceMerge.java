@@ -3,6 +3,7 @@ package io.annealdb.query.exec;
 import io.annealdb.query.exec.BucketStore.Piece;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -61,7 +62,7 @@ final class PieceMerge {
 
     private void flush() {
         if (held.hasRows(0)) {
-            merged.addAll(store.save(held, 0));
+            merged.addAll(store.save(new HeldGroups.Stretch(held, 0)));
             held = store.empty();
         }
     }
@@ -101,9 +102,11 @@ final class PieceMerge {
                 slots = states.inOrder(0);
                 at = 0;
             }
+            int from = at;
             while (at < slots.length && next() <= rank) {
-                held.mergeBucket(0, states, slots[at++]);
+                at++;
             }
+            held.merge(0, states, Arrays.copyOfRange(slots, from, at));
             if (at == slots.length) {
                 states = null;
                 pieces.remove();

@@ -8,13 +8,23 @@ import io.annealdb.points.codec.ByteWriter;
 import java.util.Arrays;
 
 /** How many values. */
-final class CountPartial implements PortablePartial {
+final class CountPartial extends PortablePartial {
     private long[] counts = new long[8];
 
     @Override
     public void add(int slot, SeriesColumns run, int column, int from, int to) {
         ensure(slot);
         counts[slot] += present(run.columns()[column], from, to);
+    }
+
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        Column column = run.columns()[columnIndex];
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                counts[slots[row]]++;
+            }
+        }
     }
 
     /** How many rows have a value. */
@@ -77,6 +87,16 @@ final class CountPartial implements PortablePartial {
     @Override
     public long bits(int slot) {
         return counts[slot];
+    }
+
+    @Override
+    public int slotBytes() {
+        return Long.BYTES;
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
     }
 
     private void ensure(int slot) {

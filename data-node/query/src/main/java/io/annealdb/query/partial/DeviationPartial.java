@@ -14,7 +14,7 @@ import java.util.List;
  * there is no deviation: not a number, shown as null. Of few values it is reckoned in InfluxDB's
  * steps.
  */
-final class DeviationPartial implements PortablePartial {
+final class DeviationPartial extends PortablePartial {
     /** The share of the squares that an addition may lose: a constant has no deviation. */
     private static final double ROUNDING = 0x1p-104;
 
@@ -157,6 +157,16 @@ final class DeviationPartial implements PortablePartial {
         double distances = difference + (lost + squaresLow[slot] - meanLow);
         double noise = squares[slot] * ROUNDING * Math.sqrt(count);
         return distances <= noise ? 0 : distances;
+    }
+
+    @Override
+    public int slotBytes() {
+        return 7 * Long.BYTES;
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
     }
 
     private void ensure(int slot) {

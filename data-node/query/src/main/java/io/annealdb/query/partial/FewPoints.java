@@ -48,11 +48,16 @@ final class FewPoints {
         if (other.size < 0) {
             giveUp();
         }
-        other.places(otherSlot).forEach(i -> add(slot, other.times[i], other.values[i]));
+        if (size >= 0) {
+            other.places(otherSlot).forEach(i -> add(slot, other.times[i], other.values[i]));
+        }
     }
 
     /** Those of a slot in order of time; empty if there were too many. */
     double[] values(int slot, boolean ascending) {
+        if (size < 0) {
+            return new double[0];
+        }
         Comparator<Integer> byTime = Comparator.comparingLong(i -> times[i]);
         return places(slot)
                 .boxed()
@@ -62,10 +67,14 @@ final class FewPoints {
     }
 
     private IntStream places(int slot) {
-        return IntStream.range(0, Math.max(size, 0)).filter(i -> slots[i] == slot);
+        return IntStream.range(0, size).filter(i -> slots[i] == slot);
     }
 
     void write(int slot, ByteWriter out) {
+        if (size < 0) {
+            out.writeUnsigned(0);
+            return;
+        }
         out.writeUnsigned(places(slot).count());
         places(slot)
                 .forEach(

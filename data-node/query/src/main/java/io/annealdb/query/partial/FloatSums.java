@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import java.util.Arrays;
@@ -9,12 +10,18 @@ import java.util.Arrays;
  * others of its shard, as InfluxDB does: so the last digit is the same.
  */
 final class FloatSums {
+    static final int SLOT_BYTES = 3 * Long.BYTES + Integer.BYTES;
+
+    private static final int NO_SERIES = 0;
+
     private final boolean ofMeans;
     private final boolean together;
     private double[] totals = new double[8];
-    private SeriesKey[] series = new SeriesKey[8]; // the one that comes in at present
+    private int[] series = new int[8]; // the number of the one that came in last
     private double[] sums = new double[8]; // its own
     private long[] counts = new long[8];
+    private SeriesKey current;
+    private int currentNumber = NO_SERIES;
 
     /**
      * @param ofMeans whether a series is added as its mean times its values, which rounds twice
@@ -27,7 +34,10 @@ final class FloatSums {
 
     /** Adds the rows that have a value; how many. */
     long add(int slot, SeriesKey of, Column column, int from, int to) {
-        begin(slot, of);
+        reserve(slot + 1);
+        enter(of);
+
+        begin(slot);
         long count = 0;
         double sum = sums[slot];
         if (column.type() != null && column.present() == null) {
@@ -46,18 +56,38 @@ final class FloatSums {
         return count;
     }
 
+    /**
+     * As {@link PartialAggregate#addRows}.
+     *
+     * @param added by slot: grows by the number of values
+     */
+    void addRows(int[] slots, SeriesColumns run, Column column, long[] added) {
+        enter(run.series());
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                int slot = slots[row];
+                begin(slot);
+                sums[slot] += Double.longBitsToDouble(column.bits()[row]);
+                counts[slot]++;
+                added[slot]++;
+            }
+        }
+    }
+
     /** Adds what some rows come to. */
     void add(int slot, SeriesKey of, double sum, long count) {
-        begin(slot, of);
+        reserve(slot + 1);
+        enter(of);
+        begin(slot);
         sums[slot] += sum;
         counts[slot] += count;
     }
 
     /** Adds the sum of another shard's series, behind all that came in so far. */
     void addShard(int slot, long count, double total) {
-        ensure(slot);
+        reserve(slot + 1);
         totals[slot] = ofShard(slot, count) + total;
-        series[slot] = null;
+        series[slot] = NO_SERIES;
         sums[slot] = 0;
         counts[slot] = 0;
     }
@@ -69,7 +99,7 @@ final class FloatSums {
      */
     double ofShard(int slot, long count) {
         double total = total(slot);
-        boolean rounded = ofMeans && count > 0 && series[slot] != null;
+        boolean rounded = ofMeans && count > 0 && series[slot] != NO_SERIES;
         return rounded ? total / count * count : total;
     }
 
@@ -77,23 +107,30 @@ final class FloatSums {
         if (slot >= totals.length) {
             return 0;
         }
-        boolean rounded = ofMeans && counts[slot] > 0;
+        boolean rounded = ofMeans && counts[slot] > 1;
         return totals[slot] + (rounded ? sums[slot] / counts[slot] * counts[slot] : sums[slot]);
     }
 
-    private void begin(int slot, SeriesKey of) {
-        ensure(slot);
-        if (!together && series[slot] != of) {
+    /** The rows of a series follow one another. */
+    private void enter(SeriesKey of) {
+        if (!together && of != current) {
+            current = of;
+            currentNumber++;
+        }
+    }
+
+    private void begin(int slot) {
+        if (series[slot] != currentNumber) {
             totals[slot] = total(slot);
-            series[slot] = of;
+            series[slot] = currentNumber;
             sums[slot] = 0;
             counts[slot] = 0;
         }
     }
 
-    private void ensure(int slot) {
-        if (slot >= totals.length) {
-            int larger = Math.max(slot + 1, totals.length * 2);
+    void reserve(int slots) {
+        if (slots > totals.length) {
+            int larger = Math.max(slots, totals.length * 2);
             totals = Arrays.copyOf(totals, larger);
             series = Arrays.copyOf(series, larger);
             sums = Arrays.copyOf(sums, larger);

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * The mean, kept as sum and count; always a float. The sum of whole numbers is exact: it is that of
  * their upper and their lower 32 bits.
  */
-final class MeanPartial implements PortablePartial {
+final class MeanPartial extends PortablePartial {
     private static final long LOWER = 0xFFFF_FFFFL;
 
     private final boolean floats;
@@ -62,6 +62,21 @@ final class MeanPartial implements PortablePartial {
         }
         upper[slot] += high;
         lower[slot] += low;
+    }
+
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        Column column = run.columns()[columnIndex];
+        if (floats) {
+            sums.addRows(slots, run, column, counts);
+            return;
+        }
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                addWhole(slots[row], column.bits()[row]);
+                counts[slots[row]]++;
+            }
+        }
     }
 
     @Override
@@ -146,6 +161,19 @@ final class MeanPartial implements PortablePartial {
         long high = upper[slot] + (lower[slot] >> Integer.SIZE);
         long low = lower[slot] & LOWER;
         return high == (int) high ? (high << Integer.SIZE) + low : high * 0x1p32 + low;
+    }
+
+    @Override
+    public int slotBytes() {
+        return Long.BYTES + (floats ? FloatSums.SLOT_BYTES : 2 * Long.BYTES);
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
+        if (floats) {
+            sums.reserve(slots);
+        }
     }
 
     private void ensure(int slot) {

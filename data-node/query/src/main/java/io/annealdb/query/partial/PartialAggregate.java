@@ -29,6 +29,25 @@ public interface PartialAggregate {
     void add(int slot, SeriesColumns run, int column, int from, int to);
 
     /**
+     * Takes in a run whose buckets have few rows each, as those of dashboards do.
+     *
+     * @param slots by row; they are {@link #reserve}d
+     * @param column has a type
+     */
+    default void addRows(int[] slots, SeriesColumns run, int column) {
+        int from = 0;
+        for (int row = 1; row <= run.size(); row++) {
+            if (row == run.size() || slots[row] != slots[from]) {
+                add(slots[from], run, column, from, row);
+                from = row;
+            }
+        }
+    }
+
+    /** Makes room for so many slots in all. */
+    default void reserve(int slots) {}
+
+    /**
      * Whether {@link #add(int, SeriesSummary, SeriesSummary.Column)} gives what the rows would.
      *
      * @param column of the type that the call reads
@@ -102,6 +121,13 @@ public interface PartialAggregate {
      * bottom() and sample().
      */
     List<Result> results(int slot);
+
+    /**
+     * The same for a call that this state serves: its own, or a percentile where it is a median's.
+     */
+    default List<Result> results(int slot, Aggregate call) {
+        return results(slot);
+    }
 
     /** The same one by one, also where memory has no room for all. */
     default Iterator<Result> each(int slot) {

@@ -6,18 +6,21 @@ import io.annealdb.query.Spill;
 import java.util.List;
 
 /** A state of fixed size with one result a bucket, which nodes of all releases exchange. */
-public interface PortablePartial extends PartialAggregate {
+public abstract class PortablePartial implements PartialAggregate {
     /** Whether a bucket has a result; there is no second one. */
-    boolean any(int slot);
+    public abstract boolean any(int slot);
 
     /** The result of a bucket that has one, as bits of the call's result type; not of strings. */
-    long bits(int slot);
+    public abstract long bits(int slot);
+
+    /** What a slot takes in its arrays. */
+    public abstract int slotBytes();
 
     /** Whether results are floats; else they are whole numbers. */
-    boolean givesFloats();
+    public abstract boolean givesFloats();
 
     @Override
-    default List<Result> results(int slot) {
+    public List<Result> results(int slot) {
         if (!any(slot)) {
             return List.of();
         }
@@ -26,32 +29,32 @@ public interface PortablePartial extends PartialAggregate {
     }
 
     /** When the point of a bucket came that was picked; meaningless where a value was computed. */
-    default long time(int slot) {
+    public long time(int slot) {
         return 0;
     }
 
-    void write(int slot, ByteWriter out);
+    public abstract void write(int slot, ByteWriter out);
 
     /** Fills a slot that is empty. */
-    void read(int slot, ByteReader in);
+    public abstract void read(int slot, ByteReader in);
 
     @Override
-    default void send(int slot, ByteWriter out) {
+    public void send(int slot, ByteWriter out) {
         write(slot, out);
     }
 
     @Override
-    default void receive(int slot, ByteReader in) {
+    public void receive(int slot, ByteReader in) {
         read(slot, in);
     }
 
     @Override
-    default void save(int slot, ByteWriter out) {
+    public void save(int slot, ByteWriter out) {
         write(slot, out);
     }
 
     @Override
-    default void load(int slot, ByteReader in, Spill spill) {
+    public void load(int slot, ByteReader in, Spill spill) {
         read(slot, in);
     }
 }

@@ -19,9 +19,8 @@ public final class QuantilePartial implements PartialAggregate {
     /** Of a bag without keys. */
     private static final int BAG_BYTES = 88;
 
-    private final boolean median;
+    private final Aggregate own;
     private final boolean floats;
-    private final double rank;
 
     /** By slot; numbers as {@link Values#ordered} has them. */
     private final List<KeyBag> bags = new ArrayList<>();
@@ -29,9 +28,8 @@ public final class QuantilePartial implements PartialAggregate {
     private long bytes;
 
     QuantilePartial(Aggregate call) {
-        this.median = call.function().equals("median");
+        this.own = call;
         this.floats = call.argument().type() == FieldType.FLOAT;
-        this.rank = call.parameter();
     }
 
     private KeyBag at(int slot) {
@@ -135,14 +133,19 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public List<Result> results(int slot) {
+        return results(slot, own);
+    }
+
+    @Override
+    public List<Result> results(int slot, Aggregate call) {
         if (slot >= bags.size() || bags.get(slot).count() == 0) {
             return List.of();
         }
         KeyBag bag = bags.get(slot);
-        if (median) {
+        if (call.function().equals("median")) {
             return Result.of(median(bag));
         }
-        long place = placeOf(rank, bag.count());
+        long place = placeOf(call.parameter(), bag.count());
         if (place < 0) {
             return List.of();
         }
@@ -153,7 +156,7 @@ public final class QuantilePartial implements PartialAggregate {
     /** Of a percentile; empty where it has no result. */
     public Optional<ValueRank> valueRank(int slot) {
         KeyBag bag = at(slot);
-        long place = placeOf(rank, bag.count());
+        long place = placeOf(own.parameter(), bag.count());
         if (place < 0) {
             return Optional.empty();
         }

@@ -74,7 +74,11 @@ final class RankSearch {
         if (rank == 0) {
             return OptionalLong.empty();
         }
-        return copied == null ? OptionalLong.of(key) : Arrays.stream(copied, 0, (int) rank).max();
+        long before = copied == null ? key : copied[0];
+        for (int at = 1; copied != null && at < rank; at++) {
+            before = Math.max(before, copied[at]);
+        }
+        return OptionalLong.of(before);
     }
 
     private long find(int copiedMax) {

@@ -12,13 +12,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The point that min, max, first or last picks, and what stands beside it. */
-final class SelectorPartial implements PortablePartial {
+final class SelectorPartial extends PortablePartial {
     /** What a text takes beside its letters. */
     private static final int TEXT_BYTES = 16;
 
-    private final String function;
     private final boolean extreme;
-    private final PointOrder order;
+
+    /** Whether it is max or last. */
+    private final boolean upper;
+
+    /**
+     * Whether of points that are alike in time and value the one met last is picked: so where time
+     * descends, as InfluxDB then reads series from the last to the first.
+     */
+    private final boolean lastOfEqual;
+
     private final boolean ascending;
     private final FieldType type;
     private final PickedRow beside;
@@ -26,14 +34,15 @@ final class SelectorPartial implements PortablePartial {
     private long[] times = new long[8];
     private long[] bits = new long[8];
     private byte[][] texts; // of strings; null for other types
-    private Object[][] others = new Object[8][];
+    private Object[][] others; // null until a point has any
     private SeriesKey[] series; // null unless keys break ties
     private long valueBytes; // of texts, others and series
 
     SelectorPartial(String function, FieldType type, PickedRow beside, boolean ascending) {
-        this.function = function;
+
         this.extreme = function.equals("min") || function.equals("max");
-        this.order = PointOrder.of(function, type, !ascending && !beside.ofSubquery());
+        this.upper = function.equals("max") || function.equals("last");
+        this.lastOfEqual = !ascending && !beside.ofSubquery();
         this.ascending = ascending;
         this.series = beside.breaksTiesByKey() ? new SeriesKey[8] : null;
         this.type = type;
@@ -54,7 +63,7 @@ final class SelectorPartial implements PortablePartial {
             return;
         }
         // The times of a stored series ascend or descend strictly.
-        int step = (run.times()[from] <= run.times()[to - 1]) == function.equals("first") ? 1 : -1;
+        int step = (run.times()[from] <= run.times()[to - 1]) == upper ? -1 : 1;
         for (int row = step > 0 ? from : to - 1; row >= from && row < to; row += step) {
             if (column.has(row)) {
                 addEach(slot, run, column, row, row + 1);
@@ -81,6 +90,32 @@ final class SelectorPartial implements PortablePartial {
         }
     }
 
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        Column column = run.columns()[columnIndex];
+        if (texts != null || !beside.columns().isEmpty()) {
+            super.addRows(slots, run, columnIndex);
+            return;
+        }
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                offer(slots[row], run.times()[row], column.bits()[row]);
+            }
+        }
+    }
+
+    private void offer(int slot, long time, long value) {
+        boolean loses =
+                any[slot]
+                        && (extreme && !mayWin(value, bits[slot])
+                                || !isBetter(
+                                        Long.compare(time, times[slot]),
+                                        compare(value, bits[slot])));
+        if (!loses) {
+            keep(slot, time, value, null);
+        }
+    }
+
     private boolean isPlain(Column column) {
         return texts == null && column.type() != null && column.present() == null;
     }
@@ -100,18 +135,18 @@ final class SelectorPartial implements PortablePartial {
     }
 
     private long extreme(long[] values, int from, int to) {
-        boolean greatest = function.equals("max");
+
         if (type == FieldType.FLOAT) {
             return Double.doubleToRawLongBits(
-                    greatest ? greatestDouble(values, from, to) : leastDouble(values, from, to));
+                    upper ? greatestDouble(values, from, to) : leastDouble(values, from, to));
         }
-        return greatest ? greatest(values, from, to) : least(values, from, to);
+        return upper ? greatest(values, from, to) : least(values, from, to);
     }
 
     /** Of one that is equal the time decides. */
     private boolean mayWin(long value, long picked) {
         int order = compare(value, picked);
-        return function.equals("max") ? order >= 0 : order <= 0;
+        return upper ? order >= 0 : order <= 0;
     }
 
     /** The row of a value that is there; times ascend or descend. */
@@ -169,7 +204,25 @@ final class SelectorPartial implements PortablePartial {
         if (series != null && byValue == 0 && time == times[slot] && !of.equals(series[slot])) {
             return of.compareTo(series[slot]) < 0 == ascending;
         }
-        return order.better(time, times[slot], byValue);
+        return isBetter(Long.compare(time, times[slot]), byValue);
+    }
+
+    /**
+     * As InfluxDB settles ties: extremes by the earlier time, edges by the greater value, but
+     * first() of booleans by false.
+     *
+     * @param byTime the order of the new point against the picked one, as the next
+     */
+    private boolean isBetter(int byTime, int byValue) {
+        if (byTime == 0 && byValue == 0) {
+            return lastOfEqual;
+        }
+        if (extreme) {
+            return byValue == 0 ? byTime < 0 : byValue > 0 == upper;
+        }
+        return byTime == 0
+                ? byValue > 0 == (upper || type != FieldType.BOOLEAN)
+                : byTime > 0 == upper;
     }
 
     private int compare(long a, long b) {
@@ -203,8 +256,15 @@ final class SelectorPartial implements PortablePartial {
     }
 
     private void keepBeside(int slot, Object[] values) {
-        valueBytes += Values.heapBytes(values) - Values.heapBytes(others[slot]);
-        others[slot] = values;
+        if (values != null || others != null) {
+            others = others == null ? new Object[any.length][] : others;
+            valueBytes += Values.heapBytes(values) - Values.heapBytes(others[slot]);
+            others[slot] = values;
+        }
+    }
+
+    private Object[] others(int slot) {
+        return others == null ? null : others[slot];
     }
 
     @Override
@@ -229,17 +289,15 @@ final class SelectorPartial implements PortablePartial {
     }
 
     private long value(SeriesSummary.Column column) {
-        return switch (function) {
-            case "min" -> column.min();
-            case "max" -> column.max();
-            case "first" -> column.first();
-            default -> column.last();
-        };
+        if (extreme) {
+            return upper ? column.max() : column.min();
+        }
+        return upper ? column.last() : column.first();
     }
 
     /** When the point came; of an extreme the earliest time that it may have. */
     private long time(SeriesSummary run) {
-        return function.equals("last") ? run.maxTime() : run.minTime();
+        return upper && !extreme ? run.maxTime() : run.minTime();
     }
 
     @Override
@@ -282,7 +340,7 @@ final class SelectorPartial implements PortablePartial {
     public void save(int slot, ByteWriter out) {
         write(slot, out);
         if (any(slot)) {
-            Values.write(others[slot], out);
+            Values.write(others(slot), out);
             if (series != null) {
                 out.writeBlock(series[slot].bytes());
             }
@@ -330,7 +388,7 @@ final class SelectorPartial implements PortablePartial {
         if (isBetter(slot, theirs.times[otherSlot], theirs.bits[otherSlot], text, of)) {
             keepSeries(slot, of);
             keep(slot, theirs.times[otherSlot], theirs.bits[otherSlot], text);
-            keepBeside(slot, theirs.others[otherSlot]);
+            keepBeside(slot, theirs.others(otherSlot));
         }
     }
 
@@ -349,7 +407,7 @@ final class SelectorPartial implements PortablePartial {
                 texts == null
                         ? Values.of(type, bits[slot], null)
                         : Values.of(type, 0, new byte[][] {texts[slot]});
-        return List.of(new Result(value, times[slot], others[slot]));
+        return List.of(new Result(value, times[slot], others(slot)));
     }
 
     @Override
@@ -367,6 +425,16 @@ final class SelectorPartial implements PortablePartial {
         return times[slot];
     }
 
+    @Override
+    public int slotBytes() {
+        return 1 + (texts == null && beside.columns().isEmpty() ? 2 : 4) * Long.BYTES;
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
+    }
+
     private void ensure(int slot) {
         if (slot >= any.length) {
             int larger = Math.max(slot + 1, any.length * 2);
@@ -374,47 +442,8 @@ final class SelectorPartial implements PortablePartial {
             times = Arrays.copyOf(times, larger);
             bits = Arrays.copyOf(bits, larger);
             texts = texts == null ? null : Arrays.copyOf(texts, larger);
-            others = Arrays.copyOf(others, larger);
+            others = others == null ? null : Arrays.copyOf(others, larger);
             series = series == null ? null : Arrays.copyOf(series, larger);
-        }
-    }
-
-    /** Which of two points a selector picks. Strings are compared by {@link SelectorPartial}. */
-    @FunctionalInterface
-    private interface PointOrder {
-        /**
-         * Whether a point is to be picked rather than the one picked so far.
-         *
-         * @param byValue the order of the new value against the old: negative, 0, positive
-         */
-        boolean better(long time, long pickedTime, int byValue);
-
-        /**
-         * As InfluxDB settles ties: extremes by the earlier time, edges by the greater value.
-         *
-         * @param lastOfEqual whether of points that are alike in both the one met last is picked:
-         *     so where time descends, as InfluxDB then reads series from the last to the first
-         */
-        static PointOrder of(String function, FieldType type, boolean lastOfEqual) {
-            PointOrder order = of(function, type);
-            return lastOfEqual
-                    ? (time, picked, value) ->
-                            time == picked && value == 0 || order.better(time, picked, value)
-                    : order;
-        }
-
-        private static PointOrder of(String function, FieldType type) {
-            return switch (function) {
-                case "min" -> (time, picked, value) -> value < 0 || value == 0 && time < picked;
-                case "max" -> (time, picked, value) -> value > 0 || value == 0 && time < picked;
-                case "last" ->
-                        (time, picked, value) -> time > picked || time == picked && value > 0;
-                default -> {
-                    boolean falseFirst = type == FieldType.BOOLEAN;
-                    yield (time, picked, value) ->
-                            time < picked || time == picked && (falseFirst ? value < 0 : value > 0);
-                }
-            };
         }
     }
 }

@@ -9,7 +9,7 @@ import io.annealdb.points.codec.ByteWriter;
 import java.util.Arrays;
 
 /** The greatest value less the least. */
-final class SpreadPartial implements PortablePartial {
+final class SpreadPartial extends PortablePartial {
     private final boolean floats;
     private boolean[] any = new boolean[8];
     private long[] least = new long[8];
@@ -26,6 +26,16 @@ final class SpreadPartial implements PortablePartial {
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
                 take(slot, column.bits()[row]);
+            }
+        }
+    }
+
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        Column column = run.columns()[columnIndex];
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                take(slots[row], column.bits()[row]);
             }
         }
     }
@@ -109,6 +119,16 @@ final class SpreadPartial implements PortablePartial {
 
     private double between(int slot) {
         return Double.longBitsToDouble(greatest[slot]) - Double.longBitsToDouble(least[slot]);
+    }
+
+    @Override
+    public int slotBytes() {
+        return 1 + 2 * Long.BYTES;
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
     }
 
     private void ensure(int slot) {

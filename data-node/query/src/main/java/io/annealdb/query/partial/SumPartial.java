@@ -8,7 +8,7 @@ import io.annealdb.points.codec.ByteWriter;
 import java.util.Arrays;
 
 /** The sum: of floats a float, of whole numbers a whole number that wraps, as in InfluxDB. */
-final class SumPartial implements PortablePartial {
+final class SumPartial extends PortablePartial {
     private final boolean floats;
     private long[] counts = new long[8];
     private final FloatSums sums; // null for whole numbers
@@ -37,6 +37,21 @@ final class SumPartial implements PortablePartial {
                     wholes[slot] += column.bits()[row];
                     counts[slot]++;
                 }
+            }
+        }
+    }
+
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        Column column = run.columns()[columnIndex];
+        if (floats) {
+            sums.addRows(slots, run, column, counts);
+            return;
+        }
+        for (int row = 0; row < run.size(); row++) {
+            if (column.has(row)) {
+                wholes[slots[row]] += column.bits()[row];
+                counts[slots[row]]++;
             }
         }
     }
@@ -114,11 +129,24 @@ final class SumPartial implements PortablePartial {
         return floats ? Double.doubleToRawLongBits(sums.total(slot)) : wholes[slot];
     }
 
+    @Override
+    public int slotBytes() {
+        return Long.BYTES + (floats ? FloatSums.SLOT_BYTES : Long.BYTES);
+    }
+
+    @Override
+    public void reserve(int slots) {
+        ensure(slots - 1);
+        if (floats) {
+            sums.reserve(slots);
+        }
+    }
+
     private void ensure(int slot) {
         if (slot >= counts.length) {
             int larger = Math.max(slot + 1, counts.length * 2);
             counts = Arrays.copyOf(counts, larger);
-            wholes = Arrays.copyOf(wholes, larger);
+            wholes = floats ? wholes : Arrays.copyOf(wholes, larger);
         }
     }
 }

@@ -38,6 +38,11 @@ public final class BucketFinder {
         return near;
     }
 
+    /** The last time that has the buckets which were given last. */
+    long validUntil() {
+        return to;
+    }
+
     private void moveTo(long time) {
         ZoneRules rules = buckets.zone().getRules();
         Instant moment = Instant.ofEpochSecond(Math.floorDiv(time, NS_PER_S));

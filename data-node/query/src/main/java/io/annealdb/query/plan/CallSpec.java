@@ -42,6 +42,11 @@ public sealed interface CallSpec extends CallInput {
             }
         }
 
+        /** The median of the same values. */
+        public Aggregate asMedian() {
+            return new Aggregate("median", argument, 0, List.of(), lookback);
+        }
+
         public boolean counts() {
             return function.equals("count") || function.equals(COUNT_DISTINCT);
         }

@@ -53,9 +53,11 @@ final class BucketLimit {
      * The same statement over less time. Its answer is the same if each call has a result there;
      * else the whole must be read after all.
      *
+     * @param kept its {@link KeptCalls}
      * @param totals what the single group comes to
      */
-    static BoundSelect narrowed(BoundSelect bound, Function<Aggregation, GroupTotals> totals) {
+    static BoundSelect narrowed(
+            BoundSelect bound, List<Aggregate> kept, Function<Aggregation, GroupTotals> totals) {
         if (!mayNarrow(bound)) {
             return bound;
         }
@@ -64,7 +66,7 @@ final class BucketLimit {
         if (select.lowerBound()) {
             return limit.narrowed(bound, select.minTime());
         }
-        OptionalLong first = latestFirst(bound.aggregates(), totals);
+        OptionalLong first = latestFirst(kept, totals);
         return first.isEmpty() || first.getAsLong() > select.maxTime()
                 ? bound
                 : limit.narrowed(bound, first.getAsLong());

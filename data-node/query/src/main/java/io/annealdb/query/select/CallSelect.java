@@ -42,6 +42,7 @@ final class CallSelect extends SelectRun {
     private static final int CUT_MAX = 1_000;
 
     private final List<MeasurementRead> reads;
+    private final List<CallSpec.Aggregate> kept;
     private final OpenShards shards;
     private final ShardTotals asked;
     private final boolean within;
@@ -74,10 +75,11 @@ final class CallSelect extends SelectRun {
         this.shards = shards;
         this.asked = new ShardTotals(shards);
         this.within = within;
+        this.kept = KeptCalls.of(bound);
         this.numeric = Suppliers.memoize(() -> NumericSelect.of(bound));
         this.tags = SeriesGroups.sortedDimensions(bound);
         List<ColumnReader.Wanted> wanted = new ArrayList<>();
-        for (CallSpec.Aggregate call : bound.aggregates()) {
+        for (CallSpec.Aggregate call : kept) {
             wanted.add(ColumnReader.Wanted.of(call.argument()));
         }
         for (ColumnRef column : bound.columns()) {
@@ -273,6 +275,12 @@ final class CallSelect extends SelectRun {
 
     /** What aggregates come to in a group. */
     private Function<CallSpec.Aggregate, CallPoints> results(GroupKey group, QueryContext held) {
+        Function<CallSpec.Aggregate, CallPoints> ofFields = resultsOfFields(group, held);
+        return call -> call.argument().field() ? ofFields.apply(call) : CallPoints.NONE;
+    }
+
+    private Function<CallSpec.Aggregate, CallPoints> resultsOfFields(
+            GroupKey group, QueryContext held) {
         if (percentiles != null) {
             return call -> CallPoints.of(percentiles.get(group), call.resultType());
         }
@@ -320,6 +328,7 @@ final class CallSelect extends SelectRun {
         }
         return BucketLimit.narrowed(
                 bound,
+                kept,
                 edges -> {
                     GroupTotals picked = new GroupTotals(edges, context.holding());
                     asked.merge(
@@ -335,7 +344,7 @@ final class CallSelect extends SelectRun {
     }
 
     private Aggregation whatIsAsked(BoundSelect of) {
-        return new Aggregation(tags, of.aggregates(), of.select().times());
+        return new Aggregation(tags, kept, of.select().times());
     }
 
     /** Whether shards can say what their rows come to, so that no row is looked at here. */

@@ -8,7 +8,7 @@ import io.annealdb.query.ast.Fill;
 import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BoundSelect;
-import io.annealdb.query.plan.BucketFinder;
+import io.annealdb.query.plan.BucketCursor;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.CompiledSelect;
 import java.util.Iterator;
@@ -27,7 +27,7 @@ final class FilledPoints implements Iterator<CallRun> {
     private final FieldType type;
     private final QueryContext context;
     private final Object number; // of fill(); else null
-    private final BucketFinder finder;
+    private final BucketCursor cursor;
     private final long lastBucket;
     private long bucket;
     private boolean ended;
@@ -39,7 +39,7 @@ final class FilledPoints implements Iterator<CallRun> {
         this.runRows = RunLength.of(bound);
         this.context = context;
         this.select = bound.select();
-        this.finder = new BucketFinder(select.buckets());
+        this.cursor = new BucketCursor(select.buckets());
         this.fill =
                 call.counts() && select.fill() instanceof Fill.Null
                         ? new Fill.Number(0L)
@@ -126,7 +126,7 @@ final class FilledPoints implements Iterator<CallRun> {
         }
         ended = reaches(bucket, lastBucket);
         if (!ended) {
-            bucket = finder.around(bucket).next(bucket, select.ascending());
+            bucket = cursor.next(bucket, select.ascending());
         }
     }
 

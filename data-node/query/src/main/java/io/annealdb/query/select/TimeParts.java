@@ -71,7 +71,7 @@ final class TimeParts {
     }
 
     static boolean canCut(Aggregation what) {
-        return what.times().interval() > 0 && what.portable();
+        return what.times().interval() > 0 && what.portable() && what.hasOneLookback();
     }
 
     /** All of it at once; null if memory has no room for that. */

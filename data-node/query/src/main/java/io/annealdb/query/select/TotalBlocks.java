@@ -12,6 +12,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.plan.BoundSelect;
+import io.annealdb.query.plan.BucketCursor;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.RowExpr;
 import java.time.ZoneOffset;
@@ -103,9 +104,10 @@ final class TotalBlocks implements Iterator<SeriesBlock> {
                                         Math.min(first, last),
                                         Math.max(first, last),
                                         select.interval())];
+        BucketCursor cursor = new BucketCursor(select.buckets());
         for (int i = 0; i < buckets.length; i++) {
             buckets[i] = first;
-            first = select.buckets().next(first, select.ascending());
+            first = cursor.next(first, select.ascending());
         }
         return buckets;
     }

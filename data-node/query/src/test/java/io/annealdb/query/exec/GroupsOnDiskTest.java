@@ -70,7 +70,7 @@ class GroupsOnDiskTest {
                 });
     }
 
-    private static List<String> read(GroupTotals totals, Aggregation what) {
+    static List<String> read(GroupTotals totals, Aggregation what) {
         List<String> all = new ArrayList<>();
         for (Iterator<GroupKey> keys = totals.keys(); keys.hasNext(); ) {
             GroupKey key = keys.next();

@@ -143,7 +143,8 @@ public final class HttpServer implements AutoCloseable {
         Server server = new Server(threads);
         EventLoops loops = new EventLoops(Math.max(1, config.parsesAtOnceMax() / 2));
         server.addBean(loops);
-        ServerConnector connector = new LoopConnector(server, loops, protocols(config, loops));
+        ServerConnector connector =
+                new LoopConnector(server, loops, connectionsMax(config), protocols(config, loops));
         connector.setHost(config.bind().getHostString());
         connector.setPort(config.bind().getPort());
         connector.setIdleTimeout(config.idleTimeout().toMillis());

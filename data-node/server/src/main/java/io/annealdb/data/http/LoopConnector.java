@@ -14,10 +14,18 @@ import org.eclipse.jetty.util.thread.Scheduler;
  */
 final class LoopConnector extends ServerConnector {
     private final EventLoops loops;
+    private final int connectionsMax;
 
-    LoopConnector(Server server, EventLoops loops, ConnectionFactory... protocols) {
+    LoopConnector(
+            Server server, EventLoops loops, int connectionsMax, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
         this.loops = loops;
+        this.connectionsMax = connectionsMax;
+    }
+
+    /** At the limit each connection that comes or goes has Jetty visit all others. */
+    private boolean isFarFromLimit() {
+        return getConnectedEndPoints().size() < connectionsMax / 2;
     }
 
     @Override
@@ -29,7 +37,7 @@ final class LoopConnector extends ServerConnector {
              */
             @Override
             protected void execute(Runnable task) {
-                if (task instanceof Closeable && loops.isBusy()) {
+                if (task instanceof Closeable && loops.isBusy() && isFarFromLimit()) {
                     loops.currentOrNext().execute(task);
                 } else {
                     super.execute(task);

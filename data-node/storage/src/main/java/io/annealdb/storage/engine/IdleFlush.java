@@ -30,6 +30,8 @@ final class IdleFlush {
     /** Limits the searches for dropped series while deletes keep coming, and after a start. */
     private static final int LOOKS_PER_SEARCH = 8;
 
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
+
     private final Collection<LocalShard> shards;
     private final Duration pause;
     private final Duration coldAfter;
@@ -37,6 +39,7 @@ final class IdleFlush {
     private final InstantSource clock;
     private final StorageMetrics metrics;
     private final long beganMillis;
+    private final Cooldown afterFailure;
     private long looks;
 
     /**
@@ -57,6 +60,7 @@ final class IdleFlush {
         this.clock = clock;
         this.beganMillis = clock.millis();
         this.metrics = metrics;
+        this.afterFailure = new Cooldown(clock, RETRY_DELAY);
     }
 
     /** How long to wait between two looks. */
@@ -80,8 +84,8 @@ final class IdleFlush {
                         idle || full && paused >= SHORT_PAUSE.toMillis() || shard.holdsUpJournal();
                 if (due && shard.hasUnflushedRows()) {
                     shard.flushToRest();
-                } else if (shard.isCacheReadOften() && !isStarting()) {
-                    shard.flush();
+                } else if (shard.isCacheReadOften()) {
+                    flushForReads(shard);
                 }
                 if (idle && !spared.test(shard.spec().id())) {
                     shard.upkeep().lookWhileIdle();
@@ -93,6 +97,19 @@ final class IdleFlush {
                 metrics.failures.inc();
                 LOG.error("{} could not be flushed", shard, e);
             }
+        }
+    }
+
+    /** Nothing depends on it, so it adds no file while merges fail, and pauses after a failure. */
+    private void flushForReads(LocalShard shard) throws IOException {
+        if (isStarting() || !afterFailure.isOver() || shard.upkeep().hasFailed()) {
+            return;
+        }
+        try {
+            shard.flush();
+        } catch (IOException | RuntimeException e) {
+            afterFailure.begin();
+            throw e;
         }
     }
 

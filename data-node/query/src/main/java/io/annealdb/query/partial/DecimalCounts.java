@@ -139,6 +139,22 @@ final class DecimalCounts {
         return true;
     }
 
+    /** How many values were counted. */
+    long total() {
+        return total;
+    }
+
+    /**
+     * @param rank in the order of those values, from 0
+     */
+    long keyAt(long rank) {
+        int place = 0;
+        for (long passed = counts[0]; passed <= rank; passed += counts[place]) {
+            place++;
+        }
+        return Values.ordered(floats, bits(least + place));
+    }
+
     long heapBytes() {
         return (long) Integer.BYTES * counts.length;
     }

@@ -63,7 +63,13 @@ final class KeyBag implements RankSearch.Source {
      * @param place in the order of keys, from 0
      */
     long keyAt(long place) {
-        return new RankSearch(this, count, place, SELECTED_MAX).key();
+        return hasOnlyDecimals()
+                ? decimals.keyAt(place)
+                : new RankSearch(this, count, place, SELECTED_MAX).key();
+    }
+
+    private boolean hasOnlyDecimals() {
+        return decimals != null && decimals.total() == count;
     }
 
     /** How many keys are less than one. */
@@ -90,6 +96,9 @@ final class KeyBag implements RankSearch.Source {
 
     /** The key before a place, and the one at it. */
     long[] keysUpTo(long place) {
+        if (hasOnlyDecimals()) {
+            return new long[] {keyAt(place - 1), keyAt(place)};
+        }
         RankSearch search = new RankSearch(this, count, place, SELECTED_MAX);
         return new long[] {search.keyBefore().orElseGet(() -> keyAt(place - 1)), search.key()};
     }

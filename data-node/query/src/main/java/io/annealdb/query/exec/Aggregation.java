@@ -111,8 +111,8 @@ public record Aggregation(
     }
 
     /** Whether all calls read the same time: one in a derivative() needs a bucket more. */
-    public boolean hasOneLookback() {
-        return hasOnly(call -> call.lookback() == times.lookback());
+    boolean hasOneLookback() {
+        return hasOnly(call -> call.lookback() >= times.boundedLookback());
     }
 
     /** Which of the rows that count of a series decides all calls, if it has a value for each. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
@@ -24,6 +25,8 @@ final class HeldGroups {
 
     /** From so many buckets on, states of its own add little to what a group takes. */
     private static final int OWN_BUCKETS_MIN = 32;
+
+    private static final int RUNS_EXPECTED_MAX = 8;
 
     /** Some buckets of a group: those that have its number in these states. */
     record Stretch(GroupStates states, int group) {}
@@ -54,8 +57,14 @@ final class HeldGroups {
         this.allowsOwn =
                 what.times().interval() > 0
                         && !what.tags().isEmpty()
-                        && what.portable()
-                        && !beside.ofSubquery();
+                        && !beside.ofSubquery()
+                        && hasIndependentSlots(what);
+    }
+
+    /** The last digit of stddev() depends on how many points its state has in all. */
+    private static boolean hasIndependentSlots(Aggregation what) {
+        return what.portable()
+                && !Iterables.any(what.calls(), call -> call.function().equals("stddev"));
     }
 
     GroupNumbers numbers() {
@@ -82,7 +91,7 @@ final class HeldGroups {
 
     /** As {@link GroupStates#add}. */
     void add(int group, SeriesColumns run) {
-        Stretch to = beginChange(group, averageBuckets());
+        Stretch to = beginChange(group, expectedBuckets(run.size()));
         to.states.add(to.group, run, cutter());
         endChange(group);
     }
@@ -93,7 +102,7 @@ final class HeldGroups {
         if (cutter().bucket(run.maxTime()) != start) {
             return false;
         }
-        Stretch to = beginChange(group, averageBuckets());
+        Stretch to = beginChange(group, expectedBuckets(run.rows()));
         boolean taken = to.states.takes(to.group, start, run, reader);
         endChange(group);
         return taken;
@@ -101,14 +110,18 @@ final class HeldGroups {
 
     private RunCutter cutter() {
         if (cutter == null) {
-            cutter = new RunCutter(what.times());
+            cutter = new RunCutter(what.times(), !beside.ofSubquery());
         }
         return cutter;
     }
 
-    /** Rounded up, and one more: series begin and end at slightly different times. */
-    private int averageBuckets() {
-        return groupsWithRows == 0 ? 0 : (shared.bucketCount() + ownBuckets) / groupsWithRows + 2;
+    /** Of a new group: a little more than others have, unless its first run is short. */
+    private int expectedBuckets(long firstRows) {
+        if (groupsWithRows == 0) {
+            return 0;
+        }
+        int average = (shared.bucketCount() + ownBuckets) / groupsWithRows;
+        return (int) Math.min(average + 2, RUNS_EXPECTED_MAX * firstRows);
     }
 
     /** Adds what {@link GroupStates#write} has written. */
@@ -130,11 +143,17 @@ final class HeldGroups {
     void take(int group, HeldGroups others, int other) {
         if (allowsOwn && others.own(other) != null && isNew(group)) {
             groupsWithRows++;
-            setOwn(group, others.own(other));
+            setOwn(group, others.giveAway(other));
             endChange(group);
         } else {
             merge(group, others.inMemory(other));
         }
+    }
+
+    /** States grow after a move, and must not be held from here. */
+    private GroupStates giveAway(int group) {
+        count(own(group), -1);
+        return own.set(group, null);
     }
 
     /** Takes in a copy of some buckets. */

@@ -13,6 +13,7 @@ final class RunCutter {
     private static final int STEPS_BITS = 4;
 
     private final ReadTimes times;
+    private final boolean sorted;
     private final BucketCursor cursor; // null without GROUP BY time()
     private long[] starts = new long[1];
     private int[] slots = new int[1];
@@ -20,7 +21,11 @@ final class RunCutter {
     private int[] slotsByRow = {};
     private int count;
 
-    RunCutter(ReadTimes times) {
+    /**
+     * @param sorted whether the times of each run ascend or descend; those of a subquery may not
+     */
+    RunCutter(ReadTimes times, boolean sorted) {
+        this.sorted = sorted;
         this.times = times;
         this.cursor = times.interval() == 0 ? null : new BucketCursor(times.buckets());
     }
@@ -37,7 +42,7 @@ final class RunCutter {
     /**
      * What other methods say of spans holds until the next call.
      *
-     * @param rows their times, in any order; at least one
+     * @param rows their times; at least one
      * @param buckets get those that are new to the group
      */
     void cut(long[] rows, Buckets buckets, int group) {
@@ -46,16 +51,35 @@ final class RunCutter {
             starts[count++] = bucket(rows[0]);
         } else {
 
+            double length = Math.abs((double) rows[rows.length - 1] - rows[0]);
+            boolean searches = sorted && LONG_SPAN_ROWS * length / times.interval() < rows.length;
             for (int row = 0; row < rows.length; ) {
                 if (count == starts.length) {
                     grow(rows.length);
                 }
                 cursor.moveTo(rows[row]);
-                row = findSpans(rows, row);
+                row = searches ? searchSpan(rows, row) : findSpans(rows, row);
             }
         }
         bounds[count] = rows.length;
         buckets.slots(group, starts, count, slots);
+    }
+
+    /** The span of the cursor's bucket, by a binary search; returns the next row. */
+    private int searchSpan(long[] rows, int first) {
+        starts[count] = cursor.start();
+        bounds[count++] = first;
+        int inside = first;
+        int outside = rows.length;
+        while (outside - inside > 1) {
+            int middle = inside + outside >>> 1;
+            if (cursor.contains(rows[middle])) {
+                inside = middle;
+            } else {
+                outside = middle;
+            }
+        }
+        return outside;
     }
 
     /**

@@ -55,7 +55,7 @@ public final class BucketCursor {
                 : Math.min(finder.validUntil(), Long.MAX_VALUE - interval);
     }
 
-    private boolean contains(long time) {
+    public boolean contains(long time) {
         return time >= start && time < end;
     }
 

@@ -1,6 +1,7 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
@@ -71,7 +72,9 @@ final class TimeParts {
     }
 
     static boolean canCut(Aggregation what) {
-        return what.times().interval() > 0 && what.portable() && what.hasOneLookback();
+        return what.times().interval() > 0
+                && what.portable()
+                && Iterables.all(what.calls(), call -> call.lookback() == what.times().lookback());
     }
 
     /** All of it at once; null if memory has no room for that. */

@@ -30,7 +30,9 @@ class RunCutterTest {
                     new TimeBuckets(interval, random.nextInt(2) * MINUTE / 2, ZoneId.of(zone));
             boolean ascending = random.nextBoolean();
             RunCutter cutter =
-                    new RunCutter(new ReadTimes(Times.MIN, Times.MAX, rules, ascending, 0));
+                    new RunCutter(
+                            new ReadTimes(Times.MIN, Times.MAX, rules, ascending, 0),
+                            round % 2 == 0);
             Buckets buckets = new Buckets(ascending);
             Map<List<Long>, Integer> slots = new HashMap<>();
             long last = zone.equals("Z") && round % 3 == 0 ? Times.MAX : change + 30 * interval;

@@ -10,6 +10,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.SpillFolder;
+import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,5 +101,26 @@ class ShortBucketsTest {
                 assertThat(room.own()).isZero();
             }
         }
+    }
+
+    @Test
+    void aGroupWithManyBucketsMovesWithItsHeap() {
+        Random random = new Random(1);
+        Aggregation what = what(FieldType.FLOAT, true, random);
+        HeldGroups part = new HeldGroups(what, PickedRow.NONE);
+        for (int run = 0; run < 10; run++) {
+            part.add(0, what.reader().read(run(FieldType.FLOAT, true, random)));
+        }
+        HeldGroups from = new HeldGroups(what, PickedRow.NONE);
+        from.take(0, part, 0);
+        GroupStates states = from.inMemory(0).states();
+        HeldGroups to = new HeldGroups(what, PickedRow.NONE);
+
+        to.take(3, from, 0);
+
+        assertThat(to.inMemory(3).states()).isSameAs(states);
+        assertThat(to.stateBytes()).isEqualTo(states.allocatedBytes());
+        assertThat(from.hasRows(0)).isFalse();
+        assertThat(from.stateBytes()).isZero();
     }
 }

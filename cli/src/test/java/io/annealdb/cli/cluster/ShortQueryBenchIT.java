@@ -4,16 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Lists;
-import com.google.common.math.Quantiles;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -58,8 +52,8 @@ class ShortQueryBenchIT {
                                 dir.resolve("four"), 4, 1, "--replication", replication)) {
             load(one);
             load(four);
-            awaitIdle(new Tally(one, 1));
-            awaitIdle(new Tally(four, 4));
+            awaitIdle(new QueryTally(one, 1));
+            awaitIdle(new QueryTally(four, 4));
             int before = 0;
             for (int count : ROUNDS) {
                 System.out.printf(
@@ -100,7 +94,7 @@ class ShortQueryBenchIT {
     }
 
     /** Flushes, merges and the warm-up follow a load, with pauses of up to 15 s between them. */
-    private static void awaitIdle(Tally cluster) {
+    private static void awaitIdle(QueryTally cluster) {
         Duration pause = Duration.ofSeconds(20);
         long before;
         do {
@@ -122,8 +116,8 @@ class ShortQueryBenchIT {
     private static void compare(
             String type, int count, Supplier<String> statement, DevCluster one, DevCluster four)
             throws IOException {
-        Tally alone = new Tally(one, 1);
-        Tally together = new Tally(four, 4);
+        QueryTally alone = new QueryTally(one, 1);
+        QueryTally together = new QueryTally(four, 4);
         for (List<String> turn :
                 Lists.partition(Stream.generate(statement).limit(count).toList(), TURN)) {
             assertThat(alone.ask(turn))
@@ -138,54 +132,5 @@ class ShortQueryBenchIT {
                 cpu / count,
                 together.median() / alone.median(),
                 together.cpuMillis() / cpu);
-    }
-
-    /** What a cluster has taken since this was made. */
-    private static final class Tally {
-        private final DevCluster cluster;
-        private final int nodes;
-        private final long cpuBefore;
-        private final List<Double> millis = new ArrayList<>();
-
-        Tally(DevCluster cluster, int nodes) {
-            this.cluster = cluster;
-            this.nodes = nodes;
-            this.cpuBefore = totalCpuMillis();
-        }
-
-        /** In this thread: an HttpClient would take longer than the queries. */
-        List<String> ask(List<String> statements) throws IOException {
-            List<String> answers = new ArrayList<>();
-            for (String statement : statements) {
-                URI query =
-                        URI.create(
-                                "http://127.0.0.1:"
-                                        + cluster.httpPort()
-                                        + "/query?db=d&q="
-                                        + URLEncoder.encode(statement, StandardCharsets.UTF_8));
-                long begin = System.nanoTime();
-                try (InputStream answer = query.toURL().openStream()) {
-                    answers.add(new String(answer.readAllBytes(), StandardCharsets.UTF_8));
-                }
-                millis.add((System.nanoTime() - begin) / 1e6);
-            }
-            return answers;
-        }
-
-        double median() {
-            return Quantiles.median().compute(millis);
-        }
-
-        long cpuMillis() {
-            return totalCpuMillis() - cpuBefore;
-        }
-
-        private long totalCpuMillis() {
-            return IntStream.rangeClosed(1, nodes)
-                    .mapToObj(node -> ProcessHandle.of(cluster.pid("data-" + node)).orElseThrow())
-                    .mapToLong(
-                            process -> process.info().totalCpuDuration().orElseThrow().toMillis())
-                    .sum();
-        }
     }
 }

@@ -75,12 +75,12 @@ final class GroupMerge implements Iterator<HeldGroups> {
     }
 
     private void merge(GroupKey key, HeldGroups into, int group) {
-        long before = into.heapBytes();
+        long before = into.shared().heapBytes();
         for (Cursor cursor = take(key); cursor != null; cursor = next(cursor, key)) {
             into.take(group, cursor.block, cursor.group);
             for (Piece piece : cursor.block.pieces(cursor.group)) {
                 into.merge(group, new HeldGroups.Stretch(store.load(piece), 0));
-                store.checkRoom(into.heapBytes() - before);
+                store.checkRoom(into.shared().heapBytes() - before);
             }
         }
     }

@@ -104,8 +104,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (!takesSummaries) {
             return false;
         }
-        boolean taken = groups().takes(group(run.series()), run, reader());
-        notice();
+        int group = group(run.series());
+        boolean taken = groups().takes(group, run, reader());
+        noticeFilled(group);
         return taken;
     }
 
@@ -115,7 +116,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         SeriesColumns counted =
                 what.filtersRows() ? what.filter().counted(columns, false) : columns;
         if (counted.size() > 0) {
-            add(counted);
+            int group = group(counted.series());
+            groups().add(group, counted);
+            noticeFilled(group);
         }
     }
 
@@ -143,9 +146,25 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         }
     }
 
-    /** Rows of groups that are known add nothing, and cost no notice. */
-    private void notice() {
+    /**
+     * A shard may give the fields of a series one by one: if calls without values counted, each
+     * field would spill all. The merge that follows a scan counts them, since an answer takes room
+     * for them.
+     */
+    private void noticeFilled(int group) {
         long bytes = groups().heapBytes();
+        if (held.isDue(bytes)) {
+            notice(bytes - (what.portable() ? groups().unfilledBytes(group) : 0));
+        }
+    }
+
+    private void notice() {
+        notice(groups().heapBytes());
+    }
+
+    /** Rows of groups that are known add nothing, and cost no notice. */
+    private void notice(long taken) {
+        long bytes = taken;
         if (held.isDue(bytes)) {
             long ofRows = closed ? groups().stateBytes() : bytes;
             if (holding.spill().wants(bytes - held.notified(), ofRows) && !hasFewLarge()) {
@@ -292,7 +311,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      */
     public List<CallRun> points(GroupKey group, Aggregate call, boolean alone) {
         return Lists.transform(
-                stretches(group), stretch -> stretch.states().points(stretch.group(), call, alone));
+                stretches(group),
+                stretch -> stretch.states().results().points(stretch.group(), call, alone));
     }
 
     private List<Stretch> stretches(GroupKey group) {
@@ -301,19 +321,19 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return number < 0 ? List.of() : holder.stretches(number);
     }
 
-    /** As {@link GroupStates#eachPoint}. */
+    /** As {@link GroupResults#eachPoint}. */
     public Iterator<CallRun> eachPoint(GroupKey group, Aggregate call) {
         return Iterators.concat(
                 Iterators.transform(
                         stretches(group).iterator(),
-                        stretch -> stretch.states().eachPoint(stretch.group(), call)));
+                        stretch -> stretch.states().results().eachPoint(stretch.group(), call)));
     }
 
-    /** As {@link GroupStates#valueRank}. */
+    /** As {@link GroupResults#valueRank}. */
     public Optional<ValueRank> valueRank(GroupKey group, Aggregate call) {
         return stretches(group).stream()
                 .findFirst()
-                .flatMap(stretch -> stretch.states().valueRank(stretch.group(), call));
+                .flatMap(stretch -> stretch.states().results().valueRank(stretch.group(), call));
     }
 
     /** Whether a group may have too many buckets for memory, and so for {@link #results}. */
@@ -322,7 +342,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return runs != null && runs.hasLongGroups();
     }
 
-    /** As {@link GroupStates#results}. */
+    /** As {@link GroupResults#rows}. */
     public StoredRun results(GroupKey group, StoredColumns columns, long[] buckets) {
         HeldGroups holder = read().holderOf(group);
         int number = holder.numbers().find(group);
@@ -330,7 +350,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
             return null;
         }
         Stretch all = holder.inMemory(number);
-        return all.states().results(all.group(), group, columns, buckets);
+        return all.states().results().rows(all.group(), group, columns, buckets);
     }
 
     /** Whether each call has a result in the only group. */
@@ -342,19 +362,22 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     private static boolean hasResult(HeldGroups all, int call) {
         return Iterables.any(
-                all.stretches(0), stretch -> stretch.states().hasResult(stretch.group(), call));
+                all.stretches(0),
+                stretch -> stretch.states().results().hasResult(stretch.group(), call));
     }
 
     /** When the point came that a call has picked in a group, as far as memory has it. */
     public OptionalLong pickedSoFar(GroupKey group, Aggregate call) {
         int number = groups().numbers().find(group);
-        return number < 0 ? OptionalLong.empty() : groups().shared().pickedTime(number, call);
+        return number < 0
+                ? OptionalLong.empty()
+                : groups().shared().results().pickedTime(number, call);
     }
 
     /** When the one point came that a call has picked over the whole range and the only group. */
     public OptionalLong pickedTime(Aggregate call) {
         HeldGroups all = read().groups();
-        return all.size() == 0 ? OptionalLong.empty() : all.shared().pickedTime(0, call);
+        return all.size() == 0 ? OptionalLong.empty() : all.shared().results().pickedTime(0, call);
     }
 
     /**

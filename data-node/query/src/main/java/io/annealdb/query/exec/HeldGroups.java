@@ -26,6 +26,7 @@ final class HeldGroups {
     /** From so many buckets on, states of its own add little to what a group takes. */
     private static final int OWN_BUCKETS_MIN = 32;
 
+    /** A new group gets room for at most so many times the rows of its first run. */
     private static final int RUNS_EXPECTED_MAX = 8;
 
     /** Some buckets of a group: those that have its number in these states. */
@@ -214,7 +215,14 @@ final class HeldGroups {
         return numbers.heapBytes() + stateBytes() + PIECE_BYTES * pieceCount;
     }
 
-    /** The same of their states alone. */
+    /** Of {@link #heapBytes}, what the states that have a group do not take yet. */
+    long unfilledBytes(int group) {
+        return own(group) == null
+                ? shared.unfilledPartOf(shared.heapBytes())
+                : own(group).unfilledPartOf(own(group).allocatedBytes());
+    }
+
+    /** What their states take, without keys. */
     long stateBytes() {
         return shared.heapBytes() + ownBytes;
     }

@@ -19,11 +19,6 @@ final class TotalsScan {
     /** Where values are kept, each part may hold all of them. */
     private static final int VALUE_PARTS_MAX = 4;
 
-    /** That the blocks of all fields of a series reach at a time, about. */
-    private static final int BUCKETS_OF_BLOCK = 4_096;
-
-    private static final int MANY_CALLS = 8;
-
     private final Question.Totals question;
     private final Aggregation what;
     private final Holding holding;
@@ -69,13 +64,6 @@ final class TotalsScan {
         return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
     }
 
-    /** Fields that come one by one pass the same buckets again: each pass would spill all calls. */
-    private boolean hasRoomForFields() {
-        double buckets = Math.min(what.buckets(), BUCKETS_OF_BLOCK);
-        return what.calls().size() < MANY_CALLS
-                || buckets * GroupStates.bucketBytes(what) < holding.spill().bytesInMemory() / 2.0;
-    }
-
     private GroupTotals total(ShardContent.Part part) {
         if (what.filtersRows()) {
             return question.of(part.rows(), holding);
@@ -96,7 +84,7 @@ final class TotalsScan {
 
                     @Override
                     public Order order() {
-                        return hasRoomForFields() ? what.order() : Order.ROWS;
+                        return what.order();
                     }
 
                     @Override

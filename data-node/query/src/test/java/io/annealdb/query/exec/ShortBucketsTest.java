@@ -17,8 +17,12 @@ import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,5 +126,33 @@ class ShortBucketsTest {
         assertThat(to.stateBytes()).isEqualTo(states.allocatedBytes());
         assertThat(from.hasRows(0)).isFalse();
         assertThat(from.stateBytes()).isZero();
+    }
+
+    /** Else each field of a wide series would send all calls to disk. */
+    @Test
+    void callsWithoutValuesCountOnlyAfterTheScan() {
+        List<Aggregate> calls =
+                IntStream.range(0, 400)
+                        .mapToObj(field -> new ColumnRef("f" + field, FieldType.INTEGER, false))
+                        .map(field -> new Aggregate("sum", field, 0, List.of(), 0))
+                        .toList();
+        Aggregation what =
+                new Aggregation(
+                        List.of(),
+                        calls,
+                        new ReadTimes(0, 999, new TimeBuckets(1, 0, ZoneOffset.UTC), true, 0));
+        long[] times = LongStream.range(0, 1_000).toArray();
+        Column[] columns = new Column[400];
+        Arrays.fill(columns, Column.MISSING);
+        columns[7] = new Column(FieldType.INTEGER, times, null, null);
+        AtomicLong held = new AtomicLong();
+        GroupTotals part = new GroupTotals(what, held::addAndGet);
+
+        part.take(new SeriesColumns(SeriesKey.ofCanonical("m"), times, columns));
+
+        assertThat(held).hasValueBetween(32_000, 200_000);
+
+        new GroupTotals(what, held::addAndGet).merge(part);
+        assertThat(held).hasValueGreaterThan(400 * 1_000 * 16);
     }
 }

@@ -7,9 +7,9 @@
  *                                                └─ GroupStates: a PartialAggregate a call; mergeable
  * </pre>
  *
- * Where every row of some series counts and all calls are portable, the shard's owner makes the
- * totals; else they are made of its rows where the statement runs. Those of all shards are merged.
- * They keep groups and buckets in memory, not the points, but for the calls that need these.
+ * Where {@link Aggregation#canBeSent}, the shard's owner makes the totals; else they are made of
+ * its rows where the statement runs. Those of all shards are merged. They keep groups and buckets
+ * in memory, not the points, but for the calls that need these.
  *
  * <p>Read {@link ShardSource} first, then {@link GroupTotals}.
  */

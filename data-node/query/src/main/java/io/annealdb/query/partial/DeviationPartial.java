@@ -161,7 +161,7 @@ final class DeviationPartial extends PortablePartial {
 
     @Override
     public int slotBytes() {
-        return 7 * Long.BYTES;
+        return Long.BYTES + 4 * Double.BYTES;
     }
 
     @Override

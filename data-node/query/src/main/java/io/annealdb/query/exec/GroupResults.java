@@ -13,7 +13,6 @@ import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.Times;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -70,16 +69,14 @@ final class GroupResults {
 
     /**
      * The results in a group of an aggregate with at most one a bucket, in the order of the answer,
-     * before filling; none for no column.
+     * before filling. Only of a call that has a field.
      *
      * @param alone whether the statement has no other call
      */
     CallRun points(int group, Aggregate spec, boolean alone) {
         PartialAggregate state = states.get(indexOf(spec));
         FieldType type = spec.resultType();
-        if (state == null) {
-            return new CallRun(type, 0);
-        }
+
         boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
         int[] slots = buckets.inOrder(group);
         CallRun out = new CallRun(type, slots.length);
@@ -109,9 +106,7 @@ final class GroupResults {
      */
     Iterator<CallRun> eachPoint(int group, Aggregate spec) {
         PartialAggregate state = states.get(indexOf(spec));
-        if (state == null) {
-            return Collections.emptyIterator();
-        }
+
         return Iterators.concat(
                 Iterators.transform(
                         Arrays.stream(buckets.inOrder(group)).iterator(),

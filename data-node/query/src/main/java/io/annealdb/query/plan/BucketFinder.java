@@ -10,7 +10,7 @@ import java.time.zone.ZoneRules;
  * The buckets of many times that lie close together. Far from a transition of its zone a bucket is
  * found by arithmetic alone, without the zone's rules. For one thread.
  */
-public final class BucketFinder {
+final class BucketFinder {
     private static final long NS_PER_S = 1_000_000_000;
 
     private final TimeBuckets buckets;
@@ -24,14 +24,14 @@ public final class BucketFinder {
     /**
      * @param buckets of which none is asked for if they have no interval
      */
-    public BucketFinder(TimeBuckets buckets) {
+    BucketFinder(TimeBuckets buckets) {
         this.buckets = buckets;
         this.near = buckets;
         this.to = buckets.zone().equals(ZoneOffset.UTC) ? Long.MAX_VALUE : Long.MIN_VALUE;
     }
 
     /** Buckets that begin and end around a time as those of the zone do. */
-    public TimeBuckets around(long time) {
+    TimeBuckets around(long time) {
         if (time < from || time > to) {
             moveTo(time);
         }

@@ -29,7 +29,7 @@ final class LoopWrite {
     }
 
     /**
-     * @param failed receives what answers the request then, and may block
+     * @param failed receives the endpoint that answers then, which needs a thread of the pool
      */
     void whenEnded(Runnable acknowledged, Consumer<Endpoint> failed) {
         stored.whenComplete(

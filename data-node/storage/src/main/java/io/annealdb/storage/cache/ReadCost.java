@@ -14,9 +14,7 @@ final class ReadCost {
     /** Fewer are read in a few milliseconds, and are not worth a file. */
     private static final int CACHE_ROWS_MIN = 32_768;
 
-    /**
-     * A flush and its merges cost as much as reading so many rows: for each row, and each series.
-     */
+    /** An estimate of a flush and its merges, in rows read: for each row, and each series. */
     private static final int FLUSHED_ROW = 8;
 
     private static final int FLUSHED_SERIES = 128;

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.write.Consistency;
+import io.annealdb.image.ClusterImage;
+import io.annealdb.points.ShardId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What one node has acknowledged, the next request finds at another, whose watch is late. */
 class ChangeReachesPeersTest {
     private static final long WEEK = Duration.ofDays(7).toNanos();
+
+    /** Versions of images do not compare: each owner that reports a new copy makes another. */
+    private static List<ShardId> shards(ClusterImage image) {
+        return image.shards().stream().map(place -> place.shard().id()).toList();
+    }
 
     @Test
     void statementsAndNewShardGroups(@TempDir Path root) throws Exception {
@@ -42,8 +50,8 @@ class ChangeReachesPeersTest {
                                 for (int owner = 0; owner < 2; owner++) {
                                     long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
                                     cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
-                                    assertThat(cluster.parts(2).images().image().version())
-                                            .isEqualTo(cluster.meta.image().version());
+                                    assertThat(shards(cluster.parts(2).images().image()))
+                                            .hasSameElementsAs(shards(cluster.meta.image()));
                                 }
                             });
         }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -65,6 +66,10 @@ public final class ImageCache implements ClusterView, Closeable {
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private final Monitor advancing = new Monitor();
     private final AtomicBoolean asking = new AtomicBoolean();
+
+    /** The highest version announced since the last fetch began; 0 if none. */
+    private final AtomicLong announced = new AtomicLong();
+
     private final SharedQuestion newest;
     private final FailingCalls ensuring = new FailingCalls(last -> last);
     private volatile ClusterImage image;
@@ -258,20 +263,28 @@ public final class ImageCache implements ClusterView, Closeable {
      * asked.
      */
     public void heardOf(long version) {
-        if (version <= image.version() || !asking.compareAndSet(false, true)) {
-            return;
+        if (version > image.version()) {
+            announced.accumulateAndGet(version, Math::max);
+            scheduleFetch();
         }
-        scheduler.after(
-                PATIENCE,
-                () -> {
-                    try {
-                        atLeast(version);
-                    } catch (MetaUnavailableException e) {
-                        LOG.debug("image {} is somewhere, but meta is away", version);
-                    } finally {
-                        asking.set(false); // not before: a new image may wait for the disk
-                    }
-                });
+    }
+
+    private void scheduleFetch() {
+        if (announced.get() > image.version() && asking.compareAndSet(false, true)) {
+            scheduler.after(PATIENCE, this::fetchAnnounced);
+        }
+    }
+
+    private void fetchAnnounced() {
+        long version = announced.getAndSet(0);
+        try {
+            atLeast(version);
+        } catch (MetaUnavailableException e) {
+            LOG.debug("image {} is somewhere, but meta is away", version);
+        } finally {
+            asking.set(false); // not before: a new image may wait for the disk
+            scheduleFetch();
+        }
     }
 
     /**

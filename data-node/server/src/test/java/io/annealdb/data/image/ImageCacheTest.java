@@ -1,7 +1,9 @@
 package io.annealdb.data.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.meta.client.InMemoryMeta;
 import io.annealdb.points.NodeId;
@@ -16,15 +18,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ImageCacheTest {
     private final StepScheduler time = new StepScheduler(Instant.ofEpochSecond(1000));
     private final InMemoryMeta meta = new InMemoryMeta();
 
-    /** Whatever was thrown, also what is no trouble of the disk. */
-    @Test
-    void anImageThatCouldNotBeKeptIsKeptLater() throws Exception {
+    @BeforeEach
+    void cluster() throws Exception {
         meta.execute(
                 MetaCommand.newBuilder()
                         .setNow(time.millis())
@@ -35,6 +37,50 @@ class ImageCacheTest {
                                         .setHashKeyHigh(2)
                                         .setDefaultReplication(3))
                         .build());
+    }
+
+    private long change(String database) {
+        MetaCommand.Builder command = MetaCommand.newBuilder();
+        command.getCreateDatabaseBuilder().setName(database);
+        return assertDoesNotThrow(() -> meta.execute(command.build())).getImageVersion();
+    }
+
+    private ImageCache withoutWatch() throws Exception {
+        return ImageCache.open(new SimulatedDirectory(new Random(1)), meta, time, time);
+    }
+
+    @Test
+    void aVersionAnnouncedWhileAnOlderOneIsAwaitedIsFetched() throws Exception {
+        ImageCache images = withoutWatch();
+        images.heardOf(change("a"));
+        images.linearizable();
+        images.heardOf(change("b"));
+        time.pass(ImageSpread.TIMEOUT);
+        assertThat(images.image().database("b")).isPresent();
+    }
+
+    @Test
+    void aVersionAnnouncedDuringAFetchIsFetched() throws Exception {
+        ImageCache images = withoutWatch();
+        images.onChange(image -> images.heardOf(change("b")));
+        images.heardOf(change("a"));
+        time.pass(ImageSpread.TIMEOUT);
+        assertThat(images.image().database("b")).isPresent();
+    }
+
+    @Test
+    void aVersionThatMetaDoesNotHaveIsAskedForOnce() throws Exception {
+        ImageCache images = withoutWatch();
+        images.heardOf(1_000);
+        time.pass(ImageSpread.TIMEOUT);
+        change("a");
+        time.pass(ImageSpread.TIMEOUT);
+        assertThat(images.image().database("a")).isEmpty();
+    }
+
+    /** Whatever was thrown, also what is no trouble of the disk. */
+    @Test
+    void anImageThatCouldNotBeKeptIsKeptLater() throws Exception {
         SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
         Directory failing =
                 HookedDirectory.onAppend(
@@ -53,8 +99,7 @@ class ImageCacheTest {
 
     @Test
     void pointsWithoutAShardGroupAreHintsForNoNode() throws Exception {
-        ImageCache images =
-                ImageCache.open(new SimulatedDirectory(new Random(1)), meta, time, time);
+        ImageCache images = withoutWatch();
         NodeLivenessProto.Builder holder =
                 NodeLivenessProto.newBuilder()
                         .setNodeId(2)

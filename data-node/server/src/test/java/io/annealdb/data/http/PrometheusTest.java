@@ -301,7 +301,7 @@ class PrometheusTest {
 
     @Test
     void whatIsWrittenThroughOneNodeIsReadThroughAnother(@TempDir Path dir) throws Exception {
-        try (RealCluster cluster = new RealCluster(dir, 1).start(1, 2)) {
+        try (RealCluster cluster = new RealCluster(dir, 1).start(1, 2).awaitCaughtUp()) {
             HttpClient client = HttpClient.newHttpClient();
             assertThat(post(client, cluster, 1, "/query?q=CREATE+DATABASE+db", new byte[0]))
                     .isNotEmpty();

@@ -24,7 +24,8 @@ class NewestOfEachHostTest {
     @Test
     void theAnswerIsThatOfAllRows() throws Exception {
         try (RealCluster two = new RealCluster(dir, 1)) {
-            InfluxApi api = new InfluxApi(two.start(1, 2).node(1).httpAddress().getPort());
+            InfluxApi api =
+                    new InfluxApi(two.start(1, 2).awaitCaughtUp().node(1).httpAddress().getPort());
             api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
             assertThat(api.write("consistency=all&precision=s&db=db", lines())).isEqualTo("204 ");
             api.query("db", "DELETE FROM m WHERE zone = 'z1' AND time >= 8h");

@@ -36,7 +36,9 @@ class SpreadDataTest {
                 RealCluster three =
                         new RealCluster(Files.createDirectory(dir.resolve("three")), replication)) {
             alone.start(1);
-            three.with("cluster.query-buffer-size", replication == 1 ? "0" : "4k").start(1, 2, 3);
+            three.with("cluster.query-buffer-size", replication == 1 ? "0" : "4k")
+                    .start(1, 2, 3)
+                    .awaitCaughtUp();
             InfluxApi all = api(alone, 1);
             List<InfluxApi> parts = List.of(api(three, 1), api(three, 2), api(three, 3));
             for (int seed = 0; seed < SEEDS; seed++) {
@@ -79,7 +81,12 @@ class SpreadDataTest {
         try (RealCluster alone = new RealCluster(Files.createDirectory(dir.resolve("one")), 1);
                 RealCluster two = new RealCluster(Files.createDirectory(dir.resolve("two")), 1)) {
             InfluxApi atOnce = api(alone.start(1), 1);
-            InfluxApi inParts = api(two.with("cluster.query-buffer-size", "64k").start(1, 2), 1);
+            InfluxApi inParts =
+                    api(
+                            two.with("cluster.query-buffer-size", "64k")
+                                    .start(1, 2)
+                                    .awaitCaughtUp(),
+                            1);
             for (InfluxApi api : List.of(atOnce, inParts)) {
                 api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
                 // On one node the numbers of pods differ in their high halves, too.
@@ -125,7 +132,7 @@ class SpreadDataTest {
     @Test
     void lastShowsAFieldThatAnOldShardHasGotSinceItWasAskedBefore() throws Exception {
         try (RealCluster two = new RealCluster(dir, 1)) {
-            InfluxApi api = api(two.start(1, 2), 1);
+            InfluxApi api = api(two.start(1, 2).awaitCaughtUp(), 1);
             api.query("", "CREATE DATABASE db WITH SHARD DURATION 1h");
             String write = "consistency=all&precision=h&db=db";
             assertThat(api.write(write, "m v=0 0\nm v=1 1\nm v=2 2\nm v=3 3")).isEqualTo("204 ");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.annealdb.data.http.console.ClusterRepairs;
+import io.annealdb.data.image.ImageCache;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.DeleteOutcome;
@@ -27,6 +28,7 @@ import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
 import io.annealdb.storage.ShardView;
+import io.annealdb.storage.disk.FileDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -111,7 +113,7 @@ class DataNodesTest {
         assertThat(cluster.write(1, Consistency.QUORUM, "m v=2 " + (T0 + 1))).isEqualTo(WRITTEN);
         await().atMost(PATIENCE).until(() -> status(1).getDebtsCount() == 1);
         assertThat(status(1).getDebts(0).getWhy()).isEqualTo("not hinted");
-        cluster.start(3);
+        startAndConnect(3);
         assertThat(cluster.values(3)).hasSize(1);
 
         ShardId shard = onlyShard();
@@ -163,7 +165,7 @@ class DataNodesTest {
         ShardId shard = onlyShard();
         cluster.stop(3);
         removeShards(3);
-        cluster.start(3);
+        startAndConnect(3);
         assertThat(root(3, shard).health()).isEqualTo(ReplicaHealth.MISSING);
         assertThatThrownBy(
                         () ->
@@ -221,6 +223,18 @@ class DataNodesTest {
         assertThat(status(2).getShards(0).getHealth()).isEqualTo(ShardHealthProto.MISSING);
     }
 
+    private long versionOnDisk(int node) throws IOException {
+        return ImageCache.read(new FileDirectory(cluster.folder(node)), ImageCache.FILE).version();
+    }
+
+    /** The first call after a restart fails if the connection takes long. */
+    private void startAndConnect(int node) throws Exception {
+        cluster.start(node);
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(cluster.parts(1).peers().peer(new NodeId(node))::hintsForMe);
+    }
+
     @Test
     void withoutMetaANodeStartsFromItsLastImageAndWritesToKnownGroups() throws Exception {
         startThree();
@@ -232,7 +246,8 @@ class DataNodesTest {
                                 cluster.meta.image().dataNodes().stream()
                                         .allMatch(node -> node.heldBelow() > 0));
         await().atMost(PATIENCE)
-                .until(() -> cluster.parts(1).image().version() == cluster.meta.image().version());
+                .ignoreExceptions()
+                .until(() -> versionOnDisk(1) == cluster.meta.image().version());
         cluster.stop(1);
         long version = cluster.meta.image().version();
         cluster.meta.cutOff();
@@ -276,7 +291,7 @@ class DataNodesTest {
         ShardId first = onlyShard();
         cluster.stop(3);
         removeFolder(cluster.folder(3));
-        cluster.start(3);
+        startAndConnect(3);
         hop(1, 3, first);
 
         cluster.write(1, Consistency.ALL, "m,h=c v=3 " + (T0 + Duration.ofDays(365).toNanos()));

@@ -65,6 +65,10 @@ final class FaultyDisk {
                     }
                     try {
                         Object answer = method.invoke(real, arguments);
+                        if (failing && method.getName().startsWith("force")) {
+                            throw new IOException(
+                                    "Input/output error"); // or it would count as a recovery
+                        }
                         Class<?> given = method.getReturnType();
                         boolean changes =
                                 given == Directory.class || given == Directory.AppendFile.class;

@@ -24,7 +24,7 @@ class FaultyDiskTest {
 
     @Test
     void whileItHangsOtherOwnersAreReadAndWritesOfPeersAreRefused() throws Exception {
-        try (RealCluster cluster = new RealCluster(root, 2).start(1, 2, 3)) {
+        try (RealCluster cluster = new RealCluster(root, 2).start(1, 2, 3).awaitCaughtUp()) {
             cluster.createDatabase("db");
             cluster.write(1, Consistency.ALL, "m v=1 " + T0);
             ShardInfo shard = cluster.shards().get(0).shard();

@@ -1,5 +1,7 @@
 package io.annealdb.data.node;
 
+import static org.awaitility.Awaitility.await;
+
 import io.annealdb.data.http.console.ClusterRepairs;
 import io.annealdb.data.peer.ColumnStream;
 import io.annealdb.data.write.Consistency;
@@ -67,6 +69,19 @@ public final class RealCluster implements Closeable {
         for (int number : numbers) {
             DataNodeConfig config = config(number, "data-" + number);
             nodes.put(number, DataNode.start(config, ClusterRepairs.NONE, disk(number)::around));
+        }
+        return this;
+    }
+
+    /**
+     * Until then a node that has just started may answer with a warning, or leave reads to others.
+     */
+    public RealCluster awaitCaughtUp() throws IOException {
+        for (DataNode node : nodes.values()) {
+            DataNodeParts parts = node.parts();
+            parts.images().linearizable();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> parts.hintHolders().isEmpty() && parts.health().away().isEmpty());
         }
         return this;
     }

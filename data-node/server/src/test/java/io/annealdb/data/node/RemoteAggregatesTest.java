@@ -68,6 +68,7 @@ class RemoteAggregatesTest {
 
     @Test
     void eachNodeGivesTheSameAnswer() throws Exception {
+        cluster.awaitCaughtUp();
         String statement = "SELECT " + PORTABLE + BY_TIME;
         String answer = ask(1, statement);
         assertThat(answer).contains("\"h\":\"17\"").doesNotContain("error");
@@ -76,6 +77,7 @@ class RemoteAggregatesTest {
 
     @Test
     void theRowsStayWhereTheyAre() throws Exception {
+        cluster.awaitCaughtUp();
         String plan = ask(1, "EXPLAIN ANALYZE SELECT " + PORTABLE + BY_TIME);
         assertThat(plan.split("aggregated_there: 1", -1)).as(plan).hasSize(3);
     }

@@ -18,6 +18,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ReusedAddressTest {
     @TempDir private Path root;
 
+    private static void assertMisdirected(RealCluster cluster) {
+        assertThatThrownBy(() -> cluster.parts(1).peers().peer(new NodeId(2)).hintsForMe())
+                .isInstanceOfSatisfying(
+                        PeerException.class,
+                        e -> assertThat(e.kind()).isEqualTo(PeerException.Kind.UNREACHABLE))
+                .cause()
+                .hasMessageContaining("data node 3 is at the address of data node 2");
+    }
+
     @Test
     void itNeitherCountsTwiceNorTakesTheOthersHints() throws Exception {
         try (RealCluster cluster = new RealCluster(root, 3).start(1, 2, 3)) {
@@ -34,12 +43,7 @@ class ReusedAddressTest {
                                     cluster.write(1, Consistency.QUORUM, "m v=2 " + (T0 + 1))
                                             instanceof WriteOutcome.Written);
 
-            assertThatThrownBy(() -> cluster.parts(1).peers().peer(new NodeId(2)).hintsForMe())
-                    .isInstanceOfSatisfying(
-                            PeerException.class,
-                            e -> assertThat(e.kind()).isEqualTo(PeerException.Kind.UNREACHABLE))
-                    .cause()
-                    .hasMessageContaining("data node 3 is at the address of data node 2");
+            await().untilAsserted(() -> assertMisdirected(cluster));
             assertThat(cluster.write(1, Consistency.ALL, "m v=3 " + (T0 + 2)))
                     .isInstanceOf(WriteOutcome.NotEnoughOwners.class);
             assertThat(cluster.parts(1).calls().status().getHintsList())

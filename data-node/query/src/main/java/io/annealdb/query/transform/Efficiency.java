@@ -17,7 +17,7 @@ final class Efficiency implements Indicator {
     public double next(double value) {
         double distance = Math.abs(value - values.push(value));
         double step = Math.abs(value - last);
-        way += step - steps.push(step);
+        way = way - steps.push(step) + step; // in this order for InfluxDB's last digit
         last = value;
         count = Math.min(count + 1, values.window() + 1);
         return distance == 0 || way == 0 ? 0 : distance / way;

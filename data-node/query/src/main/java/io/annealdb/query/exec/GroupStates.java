@@ -147,7 +147,7 @@ final class GroupStates {
 
     /** Whether other calls see further back than this one. */
     private boolean readsLess(int call) {
-        return what.calls().get(call).lookback() < what.times().lookback();
+        return what.times().readsLess(what.calls().get(call).lookback());
     }
 
     private boolean areInRange(int call, long[] times) {

@@ -17,8 +17,8 @@ final class CallRules {
     private boolean bareFields;
     private boolean distinct;
     private String topOrBottom;
-    private long lookback; // how far transformations within each other ask to see
-    private long reach; // how far InfluxDB lets them see
+    private long lookback;
+    private long reach;
 
     /**
      * @param interval ns of GROUP BY time(), 0 without
@@ -35,9 +35,14 @@ final class CallRules {
         return calls > 0;
     }
 
-    /** How many buckets before the statement's range its transformations see. */
-    long bucketsBefore() {
-        return Math.min(lookback, reach);
+    /** How many buckets before the statement's range its transformations ask for. */
+    long lookback() {
+        return lookback;
+    }
+
+    /** How many of those an outermost statement may read, with all its subqueries. */
+    long reach() {
+        return reach;
     }
 
     /** Takes in an expression of the SELECT clause. */
@@ -164,7 +169,7 @@ final class CallRules {
         }
         int buckets = depth + (Functions.looksBack(name) && grouped ? 1 : 0);
         lookback = Math.max(lookback, buckets);
-        if (buckets > depth) {
+        if (buckets > depth || grouped && name.equals("cumulative_sum")) {
             reach = Math.max(reach, reach(call));
         }
         boolean nested = input instanceof Expr.Call;

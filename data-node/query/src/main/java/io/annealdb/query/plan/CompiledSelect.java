@@ -21,7 +21,8 @@ import java.util.List;
  * @param dimensions tags: VarRef, Wildcard or Regex
  * @param aggregates whether there are calls; else rows go out as they are stored
  * @param lookback ns before the range, in order of time, that transformations need too
- * @param earliest the first time that a statement around this one lets it read
+ * @param reach ns before the range that its subqueries may read, if it is the outermost statement
+ * @param earliest the first time that the outermost statement lets a subquery read
  * @param latest the last such time
  */
 public record CompiledSelect(
@@ -42,6 +43,7 @@ public record CompiledSelect(
         long seriesOffset,
         boolean aggregates,
         long lookback,
+        long reach,
         long earliest,
         long latest) {
     public CompiledSelect {
@@ -55,16 +57,29 @@ public record CompiledSelect(
      * @param bounded whether the answer begins with the range, not with the first value
      */
     CompiledSelect within(long min, long max, boolean bounded) {
-        return copy(condition, bounded, min, max, limit);
+        return copy(condition, bounded, min, max, lookback, limit);
+    }
+
+    /** The same subquery, within the time that the statement around it reads. */
+    public CompiledSelect within(CompiledSelect around) {
+        return within(
+                Math.max(minTime, around.minTime(around.lookback)),
+                Math.min(maxTime, around.maxTime(around.lookback)),
+                lowerBound);
+    }
+
+    /** The same for those of its calls that need less time before the range. */
+    public CompiledSelect withLookback(long shorter) {
+        return copy(condition, lowerBound, minTime, maxTime, shorter, limit);
     }
 
     /** The same with another condition and LIMIT. */
     CompiledSelect narrowed(Expr newCondition, long newLimit) {
-        return copy(newCondition, lowerBound, minTime, maxTime, newLimit);
+        return copy(newCondition, lowerBound, minTime, maxTime, lookback, newLimit);
     }
 
     private CompiledSelect copy(
-            Expr newCondition, boolean bounded, long min, long max, long newLimit) {
+            Expr newCondition, boolean bounded, long min, long max, long before, long newLimit) {
         return new CompiledSelect(
                 fields,
                 into,
@@ -82,7 +97,8 @@ public record CompiledSelect(
                 seriesLimit,
                 seriesOffset,
                 aggregates,
-                lookback,
+                before,
+                reach,
                 earliest,
                 latest);
     }

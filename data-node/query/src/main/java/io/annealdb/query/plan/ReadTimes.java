@@ -1,5 +1,7 @@
 package io.annealdb.query.plan;
 
+import com.google.common.math.LongMath;
+
 /**
  * The times that a statement reads, and how it cuts them into buckets.
  *
@@ -7,7 +9,7 @@ package io.annealdb.query.plan;
  * @param maxTime ns, included
  * @param buckets of GROUP BY time()
  * @param lookback ns before the range, in order of time, that transformations need too
- * @param earliest the first time that a statement around this one lets it read
+ * @param earliest the first time that the outermost statement lets a subquery read
  * @param latest the last such time
  */
 public record ReadTimes(
@@ -32,6 +34,12 @@ public record ReadTimes(
         return ascending ? minTime - minTime(lookback) : maxTime(lookback) - maxTime;
     }
 
+    /** Whether a call that needs so much before the range reads less time than the statement. */
+    public boolean readsLess(long before) {
+        return before < lookback
+                && (minTime(before) > minTime(lookback) || maxTime(before) < maxTime(lookback));
+    }
+
     /** ns of GROUP BY time(), 0 without. */
     public long interval() {
         return buckets.interval();
@@ -52,7 +60,7 @@ public record ReadTimes(
         if (!ascending || minTime == Times.MIN) {
             return minTime;
         }
-        return minTime < earliest + before ? earliest : minTime - before;
+        return Math.max(earliest, LongMath.saturatedSubtract(minTime, before));
     }
 
     /** The last time to read where so much is needed before the range, in order of time. */
@@ -60,6 +68,6 @@ public record ReadTimes(
         if (ascending || maxTime == Times.MAX) {
             return maxTime;
         }
-        return maxTime > latest - before ? latest : maxTime + before;
+        return Math.min(latest, LongMath.saturatedAdd(maxTime, before));
     }
 }

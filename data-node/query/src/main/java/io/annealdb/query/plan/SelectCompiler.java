@@ -18,15 +18,18 @@ public final class SelectCompiler {
     private final SelectStatement statement;
     private final long now;
     private final CompiledSelect around; // null for a statement of its own
+    private final CompiledSelect outermost; // the same
     private final ZoneId zone;
     private final boolean ofSubqueries;
     private long interval;
     private long offset;
 
-    private SelectCompiler(SelectStatement statement, long now, CompiledSelect around) {
+    private SelectCompiler(
+            SelectStatement statement, long now, CompiledSelect around, CompiledSelect outermost) {
         this.statement = statement;
         this.now = now;
         this.around = around;
+        this.outermost = outermost;
         this.ofSubqueries =
                 Iterables.all(statement.sources(), from -> from instanceof Source.Subquery);
         if (statement.timeZone() != null) {
@@ -41,18 +44,19 @@ public final class SelectCompiler {
      * @throws QueryException with InfluxDB's text
      */
     public static CompiledSelect compile(SelectStatement statement, long now) {
-        return new SelectCompiler(statement, now, null).compile();
+        return new SelectCompiler(statement, now, null, null).compile();
     }
 
     /**
-     * A subquery: it reads no more time than the statement around it, in the same order, and takes
-     * over its interval where it has none.
+     * A subquery: its range is within what the statement around it reads, in the same order, and it
+     * takes over the interval where it has none. As in InfluxDB, only the outermost statement
+     * bounds how far its transformations look back.
      *
      * @throws QueryException with InfluxDB's text
      */
     public static CompiledSelect compileWithin(
-            SelectStatement subquery, long now, CompiledSelect around) {
-        return new SelectCompiler(subquery, now, around).compile();
+            SelectStatement subquery, long now, CompiledSelect around, CompiledSelect outermost) {
+        return new SelectCompiler(subquery, now, around, outermost).compile();
     }
 
     private CompiledSelect compile() {
@@ -78,28 +82,31 @@ public final class SelectCompiler {
         CallRules rules = new CallRules(interval, inherited, statement.limit());
         fields.forEach(field -> rules.field(field.expression()));
         checkTogether(fields, rules, inherited);
-        long earliest = around == null ? Times.MIN : around.minTime(around.lookback());
-        long latest = around == null ? Times.MAX : around.maxTime(around.lookback());
-        return new CompiledSelect(
-                fields,
-                statement.into() != null,
-                timeName,
-                where.rest() == null ? null : normal(where.rest()),
-                where.min() != null || around != null && around.lowerBound(),
-                Math.max(first, earliest),
-                Math.min(last, latest),
-                new TimeBuckets(interval, offset, zone),
-                dimensions,
-                fill(rules.anyCall()),
-                ascending(),
-                statement.limit(),
-                statement.offset(),
-                statement.seriesLimit(),
-                statement.seriesOffset(),
-                rules.anyCall(),
-                lookback(rules.bucketsBefore()),
-                earliest,
-                latest);
+        long lookback =
+                around == null ? Math.min(rules.lookback(), rules.reach()) : rules.lookback();
+        CompiledSelect select =
+                new CompiledSelect(
+                        fields,
+                        statement.into() != null,
+                        timeName,
+                        where.rest() == null ? null : normal(where.rest()),
+                        where.min() != null || around != null && around.lowerBound(),
+                        first,
+                        last,
+                        new TimeBuckets(interval, offset, zone),
+                        dimensions,
+                        fill(rules.anyCall()),
+                        ascending(),
+                        statement.limit(),
+                        statement.offset(),
+                        statement.seriesLimit(),
+                        statement.seriesOffset(),
+                        rules.anyCall(),
+                        nanosOf(lookback),
+                        nanosOf(rules.reach()),
+                        around == null ? Times.MIN : outermost.minTime(outermost.reach()),
+                        around == null ? Times.MAX : outermost.maxTime(outermost.reach()));
+        return around == null ? select : select.within(around);
     }
 
     /**
@@ -124,7 +131,7 @@ public final class SelectCompiler {
     }
 
     /** Saturates. */
-    private long lookback(long buckets) {
+    private long nanosOf(long buckets) {
         return buckets == 0 || interval <= Long.MAX_VALUE / buckets
                 ? buckets * interval
                 : Long.MAX_VALUE;

@@ -44,7 +44,7 @@ final class BucketLimit {
         return countsBuckets
                 && select.rowsNeeded() <= BUCKETS_MAX
                 && select.lookback() <= 0
-                && select.earliest() == Times.MIN // not within another statement
+                && select.earliest() == Times.MIN // no subquery of a statement that bounds time
                 && select.latest() == Times.MAX
                 && bound.calls().equals(bound.aggregates());
     }

@@ -2,15 +2,12 @@ package io.annealdb.query.select;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import io.annealdb.points.Each;
+import com.google.common.collect.Iterators;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.query.Holding;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesBlock;
-import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
@@ -19,15 +16,13 @@ import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
-import io.annealdb.query.plan.ColumnRef;
-import io.annealdb.query.plan.Pushdown;
+import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.GroupHeads;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.SortedGroups;
-import io.annealdb.query.rows.SourceScans;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +38,7 @@ final class CallSelect extends SelectRun {
 
     private final List<MeasurementRead> reads;
     private final List<CallSpec.Aggregate> kept;
+    private final AggregateReads aggregates;
     private final OpenShards shards;
     private final ShardTotals asked;
     private final boolean within;
@@ -51,6 +47,7 @@ final class CallSelect extends SelectRun {
     private BoundSelect bound;
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
+    private Map<Long, GroupTotals> shorterTotals = Map.of(); // by lookback
     private Map<GroupKey, PartialAggregate.Result>
             percentiles; // where two passes have found them; else null
     private GroupValues stored; // where values are needed as they are stored; else null
@@ -78,16 +75,9 @@ final class CallSelect extends SelectRun {
         this.kept = KeptCalls.of(bound);
         this.numeric = Suppliers.memoize(() -> NumericSelect.of(bound));
         this.tags = SeriesGroups.sortedDimensions(bound);
-        List<ColumnReader.Wanted> wanted = new ArrayList<>();
-        for (CallSpec.Aggregate call : kept) {
-            wanted.add(ColumnReader.Wanted.of(call.argument()));
-        }
-        for (ColumnRef column : bound.columns()) {
-            if (column.field()) {
-                wanted.add(ColumnReader.Wanted.of(column));
-            }
-        }
-        this.reads = MeasurementRead.each(reads, read -> read.wanting(wanted), context);
+        boolean mayInline = !limitsSeries() && !readsTotalsAndValues(bound);
+        this.aggregates = new AggregateReads(bound, kept, reads, shards, mayInline, this.context);
+        this.reads = aggregates.reads();
     }
 
     /** Whether a statement reads its rows twice: for aggregates, and as they are stored. */
@@ -112,20 +102,8 @@ final class CallSelect extends SelectRun {
             }
             fetch.expect(scanned.get(), Long.MAX_VALUE);
         }
-        if (bound.aggregates().isEmpty()) {
-            return;
-        }
-        Aggregation what = whatIsAsked(narrowed());
-        GroupTotals nothing = new GroupTotals(what, Holding.UNBOUNDED);
-        for (MeasurementRead read : withValues()) {
-            ShardSequence sequence = ShardSequence.of(what, read, reads, nothing);
-            if (isComputedThere(read, what)) {
-                asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
-            } else if (read.ofSubquery()) {
-                inlined(read, what).ifPresent(subquery -> subquery.expect(reads, nothing));
-            } else {
-                fetch.expect(List.of(read.from(sequence.sources())), Long.MAX_VALUE);
-            }
+        if (!bound.aggregates().isEmpty()) {
+            aggregates.expect(whatIsAsked(narrowed()), fetch);
         }
     }
 
@@ -150,7 +128,7 @@ final class CallSelect extends SelectRun {
             fetched = new RowFetch(shards, context).of(scanned.get(), Long.MAX_VALUE);
             Optional<SortedGroups> all = scan(fetched, choice).read();
             if (all.isPresent()) {
-                totals = bound.aggregates().isEmpty() ? null : aggregated(null);
+                readTotals(null);
                 return ofScanned(all.get(), choice);
             }
         }
@@ -158,7 +136,7 @@ final class CallSelect extends SelectRun {
         if (few.isPresent()) {
             return ofListed(few.get(), choice);
         }
-        totals = bound.aggregates().isEmpty() ? null : aggregated(null);
+        readTotals(null);
         return ofScanned(scan(fetched == null ? scanned.get() : fetched, choice).readAll(), choice);
     }
 
@@ -168,7 +146,7 @@ final class CallSelect extends SelectRun {
         if (totals == null) {
             return all;
         }
-        union = new GroupUnion(all, choice.filter(totals.keys()), groupsAscend());
+        union = new GroupUnion(all, choice.filter(groupsWithTotals()), groupsAscend());
         return union;
     }
 
@@ -189,7 +167,7 @@ final class CallSelect extends SelectRun {
         if (Iterables.any(bound.calls(), CallSelect::readsStored)) {
             stored = GroupValues.of(bound, all, inOrder, context);
         }
-        totals = bound.aggregates().isEmpty() ? null : aggregated(all);
+        readTotals(all);
         return choice.filter(inOrder.iterator());
     }
 
@@ -203,13 +181,13 @@ final class CallSelect extends SelectRun {
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
             return wholeOrCut();
         }
-        totals = aggregated(null);
+        readTotals(null);
         if (bound != whole && !totals.hasAllResults()) {
             bound = whole;
             totals.close();
-            totals = aggregated(null);
+            readTotals(null);
         }
-        return totals.keys();
+        return groupsWithTotals();
     }
 
     private Iterator<GroupKey> ofPercentile() {
@@ -218,7 +196,7 @@ final class CallSelect extends SelectRun {
                         whatIsAsked(),
                         PickedRow.of(bound),
                         groupsAscend(),
-                        withValues(),
+                        aggregates.withValues(),
                         shards,
                         context);
         totals = search.inOnePass().orElse(null);
@@ -227,9 +205,9 @@ final class CallSelect extends SelectRun {
             if (percentiles != null) {
                 return percentiles.keySet().iterator();
             }
-            totals = aggregated(null);
+            readTotals(null);
         }
-        return totals.keys();
+        return groupsWithTotals();
     }
 
     private SeriesGroups listGroups(QueryContext held) {
@@ -250,8 +228,8 @@ final class CallSelect extends SelectRun {
             return totals == null ? parts.keys() : totals.keys();
         }
         try {
-            totals = aggregated(null);
-            return totals.keys();
+            readTotals(null);
+            return groupsWithTotals();
         } catch (QueryException e) {
             if (!e.isTooCostly()) {
                 throw e;
@@ -270,7 +248,10 @@ final class CallSelect extends SelectRun {
                 held,
                 (what, holding) ->
                         asked.of(
-                                reads.get(0).sources(), series, sent(what, reads.get(0)), holding));
+                                reads.get(0).sources(),
+                                series,
+                                aggregates.sent(what, reads.get(0)),
+                                holding));
     }
 
     /** What aggregates come to in a group. */
@@ -285,11 +266,7 @@ final class CallSelect extends SelectRun {
             return call -> CallPoints.of(percentiles.get(group), call.resultType());
         }
         if (totals != null) {
-            boolean alone = bound.calls().size() == 1;
-            return call ->
-                    call.listsValues() || call.keepsTimes()
-                            ? new CallPoints(totals.eachPoint(group, call), 0, 0)
-                            : CallPoints.ofParts(totals.points(group, call, alone));
+            return call -> points(group, call);
         }
         if (bound.aggregates().isEmpty()) {
             return call -> CallPoints.NONE;
@@ -300,12 +277,19 @@ final class CallSelect extends SelectRun {
         return call -> parts.points(group, call);
     }
 
+    private CallPoints points(GroupKey group, CallSpec.Aggregate call) {
+        GroupTotals own = shorterTotals.getOrDefault(call.lookback(), totals);
+        return call.listsValues() || call.keepsTimes()
+                ? new CallPoints(own.eachPoint(group, call), 0, 0)
+                : CallPoints.ofParts(own.points(group, call, bound.calls().size() == 1));
+    }
+
     /** Whether it may be read in parts of its time. */
     private boolean isCut(MeasurementRead read) {
         Aggregation what = whatIsAsked();
         return read.hasAny()
                 && bound.columns().isEmpty()
-                && isComputedThere(read, what)
+                && aggregates.isComputedThere(read, what)
                 && TimeParts.canCut(what);
     }
 
@@ -323,7 +307,9 @@ final class CallSelect extends SelectRun {
             return bound;
         }
         MeasurementRead read = reads.get(0);
-        if (!read.hasAny() || !read.everyRowCounts() || !sent(whatIsAsked(), read).isBasic()) {
+        if (!read.hasAny()
+                || !read.everyRowCounts()
+                || !aggregates.sent(whatIsAsked(), read).isBasic()) {
             return bound;
         }
         return BucketLimit.narrowed(
@@ -347,17 +333,6 @@ final class CallSelect extends SelectRun {
         return new Aggregation(tags, kept, of.select().times());
     }
 
-    /** Whether shards can say what their rows come to, so that no row is looked at here. */
-    private boolean isComputedThere(MeasurementRead read, Aggregation what) {
-        Aggregation sent = sent(what, read);
-        boolean besideSubquery = bound.missingTag() != null;
-        return read.rereadable() && (besideSubquery ? sent.isBasic() : sent.canBeSent());
-    }
-
-    private Aggregation sent(Aggregation what, MeasurementRead read) {
-        return what.with(bound.columns(), read.rowFilter());
-    }
-
     /** Whether a call works on values as they are stored, one after another. */
     private static boolean readsStored(CallSpec call) {
         return call instanceof CallSpec.Transformation transformation
@@ -367,80 +342,48 @@ final class CallSelect extends SelectRun {
     /**
      * @param listed the groups of the answer; null if they are those that have rows
      */
-    private GroupTotals aggregated(SeriesGroups listed) {
-        Aggregation what = whatIsAsked();
-        GroupTotals out =
-                new GroupTotals(
-                        what,
-                        PickedRow.of(bound),
-                        listed == null ? null : listed.keys(),
-                        groupsAscend(),
-                        context.holding());
-        try {
-            aggregate(listed, what, out);
-            return out;
-        } catch (RuntimeException e) {
-            out.close();
-            throw e;
+    private void readTotals(SeriesGroups listed) {
+        if (!bound.aggregates().isEmpty()) {
+            totals = aggregates.totals(whatIsAsked(), listed, groupsAscend());
+            shorterTotals = aggregates.shorterTotals(tags, listed, groupsAscend());
         }
     }
 
-    /** The reads that have any of the columns, in as few as possible. */
-    private List<MeasurementRead> withValues() {
-        return MeasurementRead.together(Each.filter(reads, MeasurementRead::hasAny));
-    }
-
-    private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
-        for (MeasurementRead read : withValues()) {
-            ShardSequence sequence = ShardSequence.of(what, read, reads, out);
-            if (isComputedThere(read, what)) {
-                SeriesPredicate series =
-                        listed == null ? read.series() : listed.among(read.series());
-                asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
-            } else {
-                inlined(read, what)
-                        .ifPresentOrElse(
-                                subquery -> subquery.merge(reads, out),
-                                () -> addRows(read, sequence, out));
-            }
+    private Iterator<GroupKey> groupsWithTotals() {
+        Iterator<GroupKey> groups = totals.keys();
+        for (GroupTotals others : shorterTotals.values()) {
+            groups = new GroupUnion(groups, others.keys(), groupsAscend());
         }
-    }
-
-    private Optional<InlinedSubquery> inlined(MeasurementRead read, Aggregation what) {
-        if (!read.ofSubquery() || limitsSeries() || readsTotalsAndValues(bound)) {
-            return Optional.empty(); // a subquery is run anyway then, for its series or its values
-        }
-        boolean addsSources = what.roundsByOrder() && withValues().size() > 1;
-        return addsSources || !Pushdown.fits(bound.select().condition(), Map.of())
-                ? Optional.empty()
-                : InlinedSubquery.of(read, sent(what, read), context);
-    }
-
-    private void addRows(MeasurementRead read, ShardSequence sequence, GroupTotals out) {
-        MeasurementRead fetched =
-                new RowFetch(shards, context)
-                        .of(List.of(read.from(sequence.sources())), Long.MAX_VALUE)
-                        .get(0);
-        try (SourceScans scans = fetched.scans(fetched.sources(), Long.MAX_VALUE, context)) {
-            for (SeriesSource source : sequence.sources()) {
-                if (sequence.endsBefore(source)) {
-                    return;
-                }
-                scans.next().forEachRemaining(out::add);
-            }
-        }
+        return groups;
     }
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        boolean hasValues = stored != null && (union == null || union.hasValues());
+        boolean hasValues = stored != null && (union == null || union.isInFirst());
         GroupValues.Rows rows = hasValues ? stored.rows(group, ofGroup) : GroupValues.Rows.NONE;
         CallMerge calls =
                 new CallMerge(
                         bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
-        return numeric.get().isPresent()
-                ? new ComputedRows(numeric.get().get(), group, calls)
-                : new AggregateRows(bound, calls);
+        Iterator<Object[]> answer =
+                numeric.get().isPresent()
+                        ? new ComputedRows(numeric.get().get(), group, calls)
+                        : new AggregateRows(bound, calls);
+        return bound.select().into() && bound.select().reach() > 0
+                ? withoutLookback(answer)
+                : answer;
+    }
+
+    /**
+     * A row before the range is of a part of its input. Written, it would replace what an earlier
+     * run has made of all.
+     */
+    private Iterator<Object[]> withoutLookback(Iterator<Object[]> rows) {
+        CompiledSelect select = bound.select();
+        if (!select.ascending()) {
+            return Iterators.filter(rows, row -> (Long) row[0] <= select.maxTime());
+        }
+        long first = select.lowerBound() ? select.bucket(select.minTime()) : Long.MIN_VALUE;
+        return Iterators.filter(rows, row -> (Long) row[0] >= first);
     }
 
     @Override

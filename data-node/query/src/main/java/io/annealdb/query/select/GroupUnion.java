@@ -7,40 +7,37 @@ import io.annealdb.query.exec.GroupKey;
 import java.util.Iterator;
 
 /**
- * The groups that have stored values, totals, or both, in the order of the answer. Neither kind is
- * advanced past the group that was given last, since what it has of that group would be gone. For
- * one thread.
+ * The groups of two sources, each once, in the order of the answer. Neither source is advanced past
+ * the group that was given last, since what it has of that group would be gone. For one thread.
  */
 final class GroupUnion extends AbstractIterator<GroupKey> {
-    private final PeekingIterator<GroupKey> withValues;
-    private final PeekingIterator<GroupKey> withTotals;
+    private final PeekingIterator<GroupKey> first;
+    private final PeekingIterator<GroupKey> second;
     private final boolean ascending;
-    private boolean hasValues;
+    private boolean inFirst;
 
-    GroupUnion(Iterator<GroupKey> withValues, Iterator<GroupKey> withTotals, boolean ascending) {
-        this.withValues = Iterators.peekingIterator(withValues);
-        this.withTotals = Iterators.peekingIterator(withTotals);
+    GroupUnion(Iterator<GroupKey> first, Iterator<GroupKey> second, boolean ascending) {
+        this.first = Iterators.peekingIterator(first);
+        this.second = Iterators.peekingIterator(second);
         this.ascending = ascending;
     }
 
     @Override
     protected GroupKey computeNext() {
-        if (!withValues.hasNext() || !withTotals.hasNext()) {
-            hasValues = withValues.hasNext();
-            return hasValues
-                    ? withValues.next()
-                    : withTotals.hasNext() ? withTotals.next() : endOfData();
+        if (!first.hasNext() || !second.hasNext()) {
+            inFirst = first.hasNext();
+            return inFirst ? first.next() : second.hasNext() ? second.next() : endOfData();
         }
-        int order = withValues.peek().compareTo(withTotals.peek());
-        hasValues = ascending ? order <= 0 : order >= 0;
+        int order = first.peek().compareTo(second.peek());
+        inFirst = ascending ? order <= 0 : order >= 0;
         if (order == 0) {
-            withTotals.next();
+            second.next();
         }
-        return hasValues ? withValues.next() : withTotals.next();
+        return inFirst ? first.next() : second.next();
     }
 
-    /** Whether the group that was given last has stored values. */
-    boolean hasValues() {
-        return hasValues;
+    /** Whether the group that was given last is of the first source. */
+    boolean isInFirst() {
+        return inFirst;
     }
 }

@@ -52,8 +52,7 @@ final class InlinedSubquery {
         if (!what.beside().isEmpty()) {
             return Optional.empty();
         }
-        InlinedSubquery inlined =
-                new InlinedSubquery((SubquerySource) read.sources().get(0), read, what);
+        InlinedSubquery inlined = new InlinedSubquery(SubquerySource.of(read), read, what);
         return inlined.plan(context) ? Optional.of(inlined) : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
@@ -94,6 +95,15 @@ record SelectPlan(
         for (SubquerySource subquery : subqueries) {
             subquery.prepareFor(parts.get(0), distinguishingTags(bound().groupedAlsoBy(around)));
         }
+    }
+
+    /** See {@link SubquerySource#dependsOnRange}. */
+    boolean dependsOnRange() {
+        CompiledSelect select = bound().select();
+        return !bound().calls().isEmpty()
+                || select.limit() > 0
+                || select.rowOffset() > 0
+                || Iterables.any(subqueries, subquery -> subquery.plan().dependsOnRange());
     }
 
     /** Whether it may ask shards for several things, one after the other. */

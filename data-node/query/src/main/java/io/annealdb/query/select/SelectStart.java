@@ -183,15 +183,16 @@ public final class SelectStart {
     }
 
     private SelectPlan plan(SelectStatement statement, CompiledSelect select) {
-        SelectPlan plan = plan(statement, select, false);
+        SelectPlan plan = plan(statement, select, select);
         plan.prepareSubqueries(List.of());
         return plan;
     }
 
     /**
-     * @param within whether it is a subquery
+     * @param outermost the statement itself, unless it is a subquery
      */
-    private SelectPlan plan(SelectStatement statement, CompiledSelect select, boolean within) {
+    private SelectPlan plan(
+            SelectStatement statement, CompiledSelect select, CompiledSelect outermost) {
         // Totals do not say whether tags have changed.
         boolean withTags =
                 !(assumptions.areAllowed() && select.aggregates()) && namesAll(statement, select);
@@ -217,8 +218,9 @@ public final class SelectStart {
                 SelectPlan plan =
                         plan(
                                 inner,
-                                SelectCompiler.compileWithin(inner, context.now(), select),
-                                true);
+                                SelectCompiler.compileWithin(
+                                        inner, context.now(), select, outermost),
+                                outermost);
                 SubquerySource subquery = new SubquerySource(plan, context);
                 subqueries.add(subquery);
                 found.addAll(subquery.found());
@@ -233,7 +235,7 @@ public final class SelectStart {
                         SubquerySource.columns(subqueries, found));
         boolean copies = statement.into() != null && statement.into().name().isEmpty();
         return new SelectPlan(
-                new TypedParts(select, schema, within, copies, budget)
+                new TypedParts(select, schema, select != outermost, copies, budget)
                         .of(found, context, notes::add),
                 subqueries,
                 shards,

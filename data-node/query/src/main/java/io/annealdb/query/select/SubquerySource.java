@@ -53,8 +53,32 @@ final class SubquerySource implements SeriesSource {
         this.context = context;
     }
 
+    /** The source of a read that is {@link MeasurementRead#ofSubquery}. */
+    static SubquerySource of(MeasurementRead read) {
+        return (SubquerySource) read.sources().get(0);
+    }
+
+    /**
+     * Whether the rows of a time depend on where the range begins, as a cut bucket, a running sum
+     * or a LIMIT do.
+     */
+    static boolean dependsOnRange(MeasurementRead read) {
+        return read.ofSubquery() && of(read).plan.dependsOnRange();
+    }
+
     SelectPlan plan() {
         return plan;
+    }
+
+    /** Another one, prepared for the same statement. */
+    SubquerySource with(SelectPlan prepared) {
+        SubquerySource other = new SubquerySource(prepared, context);
+        other.around = around;
+        return other;
+    }
+
+    boolean has(String measurement) {
+        return outputTypes.containsKey(measurement);
     }
 
     /**

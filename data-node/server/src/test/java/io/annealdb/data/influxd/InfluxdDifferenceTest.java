@@ -12,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 class InfluxdDifferenceTest {
@@ -63,6 +66,55 @@ class InfluxdDifferenceTest {
     @Test
     void rowsOfOneTimeStandAsInInfluxd() throws Exception {
         compare(0, 6, RandomPoints::tied, RandomStatements::rowsOfOneMeasurement);
+    }
+
+    @Test
+    void subqueriesLookBackAsFarAsInInfluxd() throws Exception {
+        RandomRates rates = new RandomRates(new Random(1));
+        writeToBoth("rates", rates.lines());
+        for (int n = 0; n < 150; n++) {
+            assertSameText("rates", rates.next());
+        }
+    }
+
+    /** On other processors Go fuses multiplications with additions. */
+    @Test
+    @EnabledOnOs(architectures = {"amd64", "x86_64"})
+    void transformationsHaveInfluxdsLastDigit() throws Exception {
+        Random random = new Random(1);
+        writeToBoth(
+                "digits",
+                IntStream.range(0, 100)
+                        .mapToObj(row -> "m v=" + random.nextDouble(100) + " " + 7 * row)
+                        .collect(Collectors.joining("\n")));
+        assertSameText("digits", "SELECT derivative(v, 1m), cumulative_sum(v) FROM m");
+        for (String function :
+                List.of(
+                        "moving_average",
+                        "exponential_moving_average",
+                        "double_exponential_moving_average",
+                        "triple_exponential_moving_average",
+                        "triple_exponential_derivative",
+                        "relative_strength_index",
+                        "chande_momentum_oscillator",
+                        "kaufmans_efficiency_ratio",
+                        "kaufmans_adaptive_moving_average")) {
+            assertSameText("digits", "SELECT " + function + "(v, 5) FROM m");
+        }
+    }
+
+    private static void writeToBoth(String database, String linesInSeconds) throws IOException {
+        for (InfluxApi api : List.of(theirs, ours)) {
+            api.query("", "CREATE DATABASE " + database);
+            assertThat(api.write("precision=s&db=" + database, linesInSeconds)).isEqualTo("204 ");
+        }
+    }
+
+    private static void assertSameText(String database, String statement) throws IOException {
+        assertThat(ours.query(database, statement).toString())
+                .as(statement)
+                .contains("values")
+                .isEqualTo(theirs.query(database, statement).toString());
     }
 
     @Test

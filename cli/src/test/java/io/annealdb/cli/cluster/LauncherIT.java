@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LauncherIT {
     @Test
@@ -30,6 +32,34 @@ class LauncherIT {
 
         assertThat(process.waitFor()).isEqualTo(2);
         assertThat(said).contains("größe");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({
+        "data, '', -XX:MaxRAM=64g, 96",
+        "meta, '', -XX:MaxRAM=64g, 96",
+        "data, 4g, -XX:MaxRAM=64g, 96",
+        "data, 50%, -XX:MaxRAM=64g, 96",
+        "data, 64m, -XX:MaxRAM=64g, 64",
+        "data, '', -XX:MaxRAM=64g -Xmx64m, 64",
+        "data, '', -Xms256m, 256"
+    })
+    void aHeapBeginsSmallOnALargeMachine(String node, String heap, String options, long megabytes)
+            throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder(DevCluster.anneal().get(0), node, "--help")
+                        .redirectErrorStream(true);
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        builder.environment().remove("_JAVA_OPTIONS");
+        builder.environment().put("ANNEAL_HEAP", heap);
+        builder.environment()
+                .put("JDK_JAVA_OPTIONS", options + " -Xshare:auto -XX:+PrintCommandLineFlags");
+        Process process = builder.start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(said).isZero();
+        assertThat(said).contains("-XX:InitialHeapSize=" + (megabytes << 20) + " ");
     }
 
     /** Without the flag a node on busy cores ends for heap while half of that is garbage. */

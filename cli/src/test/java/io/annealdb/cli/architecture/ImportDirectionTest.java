@@ -1,5 +1,6 @@
 package io.annealdb.cli.architecture;
 
+import org.junit.jupiter.api.Tag;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of the architecture's table of folders point one way. */
+@Tag("long") // reads all classes
 class ImportDirectionTest {
     private static final String POINTS = "io.annealdb.points..";
     private static final String PROTO = "io.annealdb.proto..";

@@ -1,5 +1,6 @@
 package io.annealdb.cli.architecture;
 
+import org.junit.jupiter.api.Tag;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * Time, chance and waiting come in from outside, so that a seed can play whole nodes; and nothing
  * is shared between the nodes of a process.
  */
+@Tag("long") // reads all classes
 class SeamsTest {
     /** Where the outside is let in: each waits for a real thread or a real library. */
     private static final Set<String> EDGES =

@@ -89,6 +89,9 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
         private List<T> names = new ArrayList<>();
         private long bytes;
 
+        /** Of the last names, as far as they have come in their order. */
+        private long sortedBytes;
+
         /** What follows it is left to later pages; null while nothing is. */
         private T last;
 
@@ -114,7 +117,15 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             if (wanted.isBefore(name) || isLeftOut(name)) {
                 return;
             }
+            T before = names.isEmpty() ? null : names.get(names.size() - 1);
+            if (before == null || name.compareTo(before) <= 0) {
+                sortedBytes = 0;
+            } else if (sortedBytes >= wanted.bytesMax()) {
+                last = before;
+                return;
+            }
             names.add(name);
+            sortedBytes += name.heapBytes();
             bytes += name.heapBytes();
             if (bytes / 2 > wanted.bytesMax()) {
                 shorten();
@@ -137,9 +148,10 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
 
         private void shorten() {
             List<T> first = new ArrayList<>();
+            List<T> sorted = sortedBytes == bytes ? names : sorting.apply(names);
             T before = null;
             bytes = 0;
-            for (T name : sorting.apply(names)) {
+            for (T name : sorted) {
                 if (isLeftOut(name)) {
                     break;
                 }
@@ -154,6 +166,7 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
                 }
             }
             names = first;
+            sortedBytes = bytes;
         }
 
         public Page<T> build() {

@@ -22,8 +22,11 @@ public record TagValue(String measurement, String key, String value)
 
     /** Whether its tag comes before another (negative), after it (positive), or is the same. */
     public int compareTag(String otherMeasurement, String otherKey) {
-        int order = measurement.compareTo(otherMeasurement);
-        return order != 0 ? order : key.compareTo(otherKey);
+        // Mostly they are the same objects, which equals() sees at once.
+        if (!measurement.equals(otherMeasurement)) {
+            return measurement.compareTo(otherMeasurement);
+        }
+        return key.equals(otherKey) ? 0 : key.compareTo(otherKey);
     }
 
     /** The values that a series has of some tags. */

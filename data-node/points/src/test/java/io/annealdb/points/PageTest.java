@@ -7,10 +7,23 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PageTest {
+    @Test
+    void aSortedSourceIsStoppedAtTheFirstNameThatHasNoRoom() {
+        Page.Builder<TagValue> page = new Page.Builder<>(new Page.Wanted<TagValue>(null, 1_000));
+        int read = 0;
+        TagValue value;
+        do {
+            value = new TagValue("m", "host", "h" + (100 + read++));
+            page.add(value);
+        } while (!page.isLeftOut(value));
+        assertThat(page.build().names()).hasSize(read - 1);
+    }
+
     /** Each of some lists is read in pages of its own, and these make pages of all lists. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -23,6 +36,7 @@ class PageTest {
             for (int i = random.nextInt(300); i > 0; i--) {
                 names.add(SeriesKey.ofCanonical("m,host=" + random.nextInt(400)));
             }
+            names.subList(0, random.nextInt(names.size() + 1)).sort(null);
             lists.add(names);
             all.addAll(names);
         }

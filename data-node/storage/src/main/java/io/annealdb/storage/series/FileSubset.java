@@ -11,12 +11,18 @@ import org.roaringbitmap.RoaringBitmap;
  * thread.
  */
 public final class FileSubset {
+    /** With fewer of these series in a chunk, most of its keys are skipped. */
+    private static final int DENSE_MIN = 16;
+
+    /** The chunks of fewer series may be among those that the table keeps. */
+    private static final int READ_AHEAD_MIN = 256;
+
     private final SortedTable keys;
     private final RoaringBitmap series;
     private final BitSet chunks;
     private final boolean whole;
-    private final int lowest;
-    private final int highest;
+    private final boolean sparse;
+    private final NumberFilter filter;
 
     /**
      * @param series at least one
@@ -28,8 +34,8 @@ public final class FileSubset {
         this.series = series;
         this.chunks = chunks;
         this.whole = whole;
-        this.lowest = series.first();
-        this.highest = series.last();
+        this.sparse = !whole && size() < (long) DENSE_MIN * chunks.cardinality();
+        this.filter = new NumberFilter(series, sparse);
     }
 
     public int size() {
@@ -37,7 +43,7 @@ public final class FileSubset {
     }
 
     public boolean has(int number) {
-        return number >= lowest && number <= highest && series.contains(number);
+        return filter.has(number);
     }
 
     /**
@@ -79,20 +85,32 @@ public final class FileSubset {
                     range.to() == null
                             ? Integer.MAX_VALUE
                             : keys.chunkOf(range.to(), range.to().length, 0);
+            cursor.endWith(lastChunk);
+            if (sparse && size() >= READ_AHEAD_MIN) {
+                cursor.readAhead();
+            }
         }
 
         @Override
         public boolean next() {
-            boolean more =
-                    begun || range.from() == null
-                            ? cursor.next()
-                            : cursor.seek(range.from(), range.from().length);
+            boolean more = begun || range.from() == null ? step() : seek();
             begun = true;
-            while (more && isInRange()) {
+            return more && isInRange();
+        }
+
+        private boolean seek() {
+            return cursor.seek(range.from(), range.from().length)
+                    && (has(cursor.number()) || step());
+        }
+
+        private boolean step() {
+            if (sparse) {
+                return cursor.nextOf(filter);
+            }
+            while (cursor.next()) {
                 if (whole || has(cursor.number())) {
                     return true;
                 }
-                more = cursor.next();
             }
             return false;
         }

@@ -13,9 +13,13 @@ final class TableCursor {
     /** Reading so many chunks that are not wanted costs less than another read. */
     private static final int GAP_MAX = 3;
 
+    private static final int[] NONE = {};
+
     private final SortedTable table;
     private final BitSet wanted;
     private int nextChunk;
+    private int lastChunk = Integer.MAX_VALUE;
+    private boolean readsAhead;
     private int inARow; // chunks that were entered since the last jump
 
     /** The chunks {@code [firstRead, endRead)}. */
@@ -29,6 +33,11 @@ final class TableCursor {
     private int length;
     private int valueFrom;
     private int valueTo;
+
+    /**
+     * Of each entry that {@link #nextOf} has skipped: its shared bytes, and the offset of the rest.
+     */
+    private int[] skipped = NONE;
 
     /** Whether it stands at an entry. */
     private boolean standing;
@@ -45,13 +54,8 @@ final class TableCursor {
 
     /** Goes to the next entry; false after the last. */
     boolean next() {
-        if (at == chunkEnd) {
-            int chunk = wantedFrom(nextChunk);
-            if (chunk < 0) {
-                standing = false;
-                return false;
-            }
-            enter(chunk);
+        if (at == chunkEnd && !enterNext()) {
+            return false;
         }
         int shared = readUnsigned();
         int rest = readUnsigned();
@@ -69,12 +73,92 @@ final class TableCursor {
         return true;
     }
 
+    /**
+     * Goes to the next entry whose value is one of some numbers; false after the last. The keys
+     * between are not put together.
+     */
+    boolean nextOf(NumberFilter numbers) {
+        while (at < chunkEnd || enterNext()) {
+            if (skipTo(numbers)) {
+                return next();
+            }
+        }
+        return false;
+    }
+
+    /** Stops before such an entry of this chunk; false at its end. */
+    private boolean skipTo(NumberFilter numbers) {
+        byte[] chunk = bytes;
+        int count = 0;
+        for (int entry = at; entry < chunkEnd; ) {
+            int shared = chunk[entry];
+            int rest = chunk[entry + 1];
+            int from = entry + 2;
+            if ((shared | rest) < 0) {
+                at = entry;
+                shared = readUnsigned();
+                rest = readUnsigned();
+                from = at;
+            }
+            int value = from + rest + 1; // after its length
+            if (numbers.has(Checksum.get(chunk, value))) {
+                restorePrefix(shared, count);
+                at = entry;
+                return true;
+            }
+            if (count == skipped.length) {
+                skipped = Arrays.copyOf(skipped, 2 * count + 128);
+            }
+            skipped[count++] = shared;
+            skipped[count++] = from;
+            entry = value + Integer.BYTES;
+        }
+        at = chunkEnd;
+        return false;
+    }
+
+    /** Takes each of the first bytes of the key from the last skipped entry that has it. */
+    private void restorePrefix(int prefix, int count) {
+        if (prefix > key.length) {
+            key = Arrays.copyOf(key, 2 * prefix);
+        }
+        int missing = prefix;
+        for (int i = count - 2; i >= 0; i -= 2) {
+            int shared = skipped[i];
+            if (shared < missing) {
+                System.arraycopy(bytes, skipped[i + 1], key, shared, missing - shared);
+                missing = shared;
+            }
+        }
+    }
+
+    /** No later chunk is read. */
+    void endWith(int chunk) {
+        lastChunk = chunk;
+    }
+
+    /** Has chunks read together from the first on. */
+    void readAhead() {
+        readsAhead = true;
+    }
+
+    private boolean enterNext() {
+        int chunk = wantedFrom(nextChunk);
+        if (chunk < 0) {
+            standing = false;
+            return false;
+        }
+        enter(chunk);
+        return true;
+    }
+
     /** The first chunk from one on that is to be entered; -1 if there is none. */
     private int wantedFrom(int chunk) {
         if (chunk >= table.chunkCount()) {
             return -1;
         }
-        return wanted == null ? chunk : wanted.nextSetBit(chunk);
+        int next = wanted == null ? chunk : wanted.nextSetBit(chunk);
+        return next <= lastChunk ? next : -1;
     }
 
     private void enter(int chunk) {
@@ -93,7 +177,8 @@ final class TableCursor {
     /** After the last chunk that is read together with one. */
     private int endOfRead(int first) {
         int end = first + 1;
-        for (int left = inARow < IN_A_ROW_MIN ? 0 : inARow - 1; left > 0; left--) {
+        int more = inARow < IN_A_ROW_MIN ? 0 : inARow - 1;
+        for (int left = readsAhead ? Integer.MAX_VALUE : more; left > 0; left--) {
             int next = wantedFrom(end);
             if (next < 0
                     || next - end > GAP_MAX

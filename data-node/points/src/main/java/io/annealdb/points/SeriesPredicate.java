@@ -23,11 +23,19 @@ public sealed interface SeriesPredicate {
 
     /** The measurements of all series that match, where the predicate begins by naming them. */
     default Optional<Set<String>> onlyMeasurements() {
+        return onlyMeasurements(Long.MAX_VALUE);
+    }
+
+    /** The same, unless it has more names than so many, which is at least one. */
+    default Optional<Set<String>> onlyMeasurements(long max) {
         if (this instanceof All all && !all.parts().isEmpty()) {
-            return all.parts().get(0).onlyMeasurements();
+            return all.parts().get(0).onlyMeasurements(max);
         }
         if (!(this instanceof Any any)) {
             return onlyMeasurement().map(Set::of);
+        }
+        if (any.parts().size() > max) {
+            return Optional.empty();
         }
         Set<String> names = new HashSet<>();
         for (SeriesPredicate part : any.parts()) {

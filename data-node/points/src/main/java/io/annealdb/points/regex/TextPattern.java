@@ -83,16 +83,21 @@ public final class TextPattern {
 
     /** The same of UTF-8. ASCII makes no object once the automaton has the states that it needs. */
     public boolean find(byte[] in) {
+        return find(in, 0, in.length);
+    }
+
+    /** The same of the bytes {@code [from, to)}. */
+    public boolean find(byte[] in, int from, int to) {
         Automaton here = automaton;
         Automaton.State state = here == null ? null : here.start();
-        for (int at = 0; at < in.length && state != null; at++) {
+        for (int at = from; at < to && state != null; at++) {
             state = in[at] < 0 ? null : state.after(in[at]);
             if (state == Automaton.FOUND) {
                 return true;
             }
         }
         return state == null
-                ? find(new String(in, StandardCharsets.UTF_8))
+                ? find(new String(in, from, to - from, StandardCharsets.UTF_8))
                 : here.foundAtEnd(state);
     }
 

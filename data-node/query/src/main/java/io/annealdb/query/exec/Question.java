@@ -289,7 +289,16 @@ public sealed interface Question<A> {
     }
 
     /** The fields and the tags of a measurement, for a statement that names all columns. */
-    record Columns(String measurement) implements OfColumns<MeasurementColumns> {
+    record Columns(SeriesPredicate.MeasurementIs series) implements OfColumns<MeasurementColumns> {
+        public Columns(String measurement) {
+            this(new SeriesPredicate.MeasurementIs(measurement));
+        }
+
+        @Override
+        public String measurement() {
+            return series.name();
+        }
+
         @Override
         public boolean tags() {
             return true;
@@ -308,9 +317,7 @@ public sealed interface Question<A> {
 
         @Override
         public MeasurementColumns answer(ShardContent copy, Means means) {
-            return MeasurementColumns.of(
-                    copy.fields(measurement),
-                    copy.tagKeys(new SeriesPredicate.MeasurementIs(measurement)));
+            return MeasurementColumns.of(copy.fields(measurement()), copy.tagKeys(series));
         }
 
         @Override
@@ -473,9 +480,14 @@ public sealed interface Question<A> {
      * exchange for a statement that was planned with the fields of a while ago.
      *
      * @param measurement "" if no fields are wanted
+     * @param scan that of the totals, made once for all shards
      */
-    record Planned(String measurement, Totals totals, Allowance allowance)
+    record Planned(String measurement, Totals totals, ShardContent.Scan scan, Allowance allowance)
             implements OfColumns<PlannedTotals> {
+        public Planned(String measurement, Totals totals, Allowance allowance) {
+            this(measurement, totals, totals.scan(), allowance);
+        }
+
         @Override
         public MeasurementColumns columns(PlannedTotals answer) {
             return MeasurementColumns.of(answer.fields());
@@ -490,7 +502,7 @@ public sealed interface Question<A> {
         public PlannedTotals answer(ShardContent copy, Means means) {
             return new PlannedTotals(
                     measurement.isEmpty() ? Map.of() : copy.fields(measurement),
-                    ShortReads.totals(copy, totals, allowance, means));
+                    ShortReads.totals(copy, this, means));
         }
 
         @Override
@@ -500,7 +512,7 @@ public sealed interface Question<A> {
 
         @Override
         public Planned within(long bytesMax) {
-            return new Planned(measurement, totals.within(bytesMax), allowance);
+            return new Planned(measurement, totals.within(bytesMax), scan, allowance);
         }
     }
 
@@ -513,12 +525,21 @@ public sealed interface Question<A> {
     /**
      * As {@link Planned}, for the rows of a scan.
      *
-     * @param measurement whose fields are wanted; "" for none
+     * @param names of the measurement whose fields are wanted; of "" for none
      * @param tags whether its tags are wanted too
      */
-    record PlannedScan(
-            String measurement, boolean tags, ShardContent.Scan scan, Allowance allowance)
+    record PlannedScan(Columns names, boolean tags, ShardContent.Scan scan, Allowance allowance)
             implements OfColumns<PlannedRows> {
+        public PlannedScan(
+                String measurement, boolean tags, ShardContent.Scan scan, Allowance allowance) {
+            this(new Columns(measurement), tags, scan, allowance);
+        }
+
+        @Override
+        public String measurement() {
+            return names.measurement();
+        }
+
         @Override
         public MeasurementColumns columns(PlannedRows answer) {
             return answer.columns();
@@ -533,8 +554,8 @@ public sealed interface Question<A> {
         public PlannedRows answer(ShardContent copy, Means means) {
             return new PlannedRows(
                     tags
-                            ? new Columns(measurement).answer(copy, means)
-                            : MeasurementColumns.of(copy.fields(measurement)),
+                            ? names.answer(copy, means)
+                            : MeasurementColumns.of(copy.fields(measurement())),
                     ShortReads.rows(copy, scan, allowance, means));
         }
 

@@ -60,11 +60,10 @@ final class ShortReads {
 
     /** Empty if there is much to read. */
     static Optional<GroupTotals> totals(
-            ShardContent copy,
-            Question.Totals question,
-            Allowance allowance,
-            Question.Means means) {
-        ShardContent.Scan scan = question.scan();
+            ShardContent copy, Question.Planned planned, Question.Means means) {
+        Question.Totals question = planned.totals();
+        ShardContent.Scan scan = planned.scan();
+        Allowance allowance = planned.allowance();
         Optional<ScanEstimate> estimate = estimate(copy, scan, allowance);
         if (estimate.isEmpty()) {
             return Optional.empty();

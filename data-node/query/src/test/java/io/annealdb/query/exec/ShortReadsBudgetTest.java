@@ -84,7 +84,9 @@ class ShortReadsBudgetTest {
 
     private static boolean hasTotals(ShardContent shard, Aggregation what, Allowance allowance) {
         Question.Totals question = new Question.Totals(ALL, what);
-        return ShortReads.totals(shard, question, allowance, Question.Means.ALONE).isPresent();
+        return ShortReads.totals(
+                        shard, new Question.Planned("", question, allowance), Question.Means.ALONE)
+                .isPresent();
     }
 
     private static Optional<List<SeriesColumns>> rows(ShardContent shard, ShardContent.Scan scan) {

@@ -6,6 +6,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
+import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -180,6 +181,7 @@ final class NamePostings implements Names {
                 : RoaringBitmap.and(series[at] >= 0 ? series(at) : shared[~series[at]], among);
     }
 
+    /** Grows with each series after the first. */
     @Override
     public long postingsBytes(String name) {
         int at = find(name);
@@ -190,14 +192,6 @@ final class NamePostings implements Names {
 
     private RoaringBitmap series(int at) {
         return series[at] >= 0 ? RoaringBitmap.bitmapOf(series[at]) : shared[~series[at]].clone();
-    }
-
-    private void addTo(RoaringBitmap found, int at) {
-        if (series[at] >= 0) {
-            found.add(series[at]);
-        } else {
-            found.or(shared[~series[at]]);
-        }
     }
 
     @Override
@@ -220,14 +214,21 @@ final class NamePostings implements Names {
         return candidates.filter(
                 at -> {
                     step.run();
-                    return at >= 0 && pattern.find(name(texts, ends, at));
+                    return at >= 0 && pattern.find(texts, at == 0 ? 0 : ends[at - 1], ends[at]);
                 });
     }
 
     RoaringBitmap seriesOf(int[] names, RoaringBitmap among) {
+        if (names.length == count) {
+            return RoaringBitmap.and(ofAll(), among);
+        }
         RoaringBitmap found = new RoaringBitmap();
         for (int at : names) {
-            addTo(found, at);
+            if (series[at] >= 0) {
+                found.add(series[at]);
+            } else {
+                Bitmaps.addTo(found, RoaringBitmap.and(shared[~series[at]], among));
+            }
         }
         found.and(among);
         return found;

@@ -11,6 +11,7 @@ import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,15 +27,20 @@ import org.roaringbitmap.RoaringBitmap;
  * among the newest series hold it: no search, no listing of names, no read of a file.
  */
 final class SeriesCatalog {
+    /** Regular expressions are tried on so many series of shards that may not be read. */
+    private static final int SEARCHED_AHEAD_MAX = 1_024;
+
     private final Object lock;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
     private final PatternMatches matches = new PatternMatches();
+    private final RecentSelections recent;
 
     SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone) {
         this.lock = lock;
         this.numbers = numbers;
         this.gone = gone;
+        this.recent = new RecentSelections(numbers);
     }
 
     /**
@@ -100,31 +106,65 @@ final class SeriesCatalog {
         }
     }
 
-    /** Numbers of the series that match; a bitmap of the caller's own. */
-    RoaringBitmap select(SeriesPredicate predicate) {
-        RoaringBitmap found = new RoaringBitmap();
-        forEachSet(
-                Selection.searches(predicate),
-                set ->
-                        found.or(
-                                new Selection(set, matches, () -> {})
-                                        .of(predicate, set.numbers())));
-        return withoutGone(found);
-    }
-
-    /** The same of some series alone. */
+    /**
+     * Numbers of the series that match; a bitmap of the caller's own.
+     *
+     * @param among null for all
+     */
     RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
-        return withoutGone(selectHeld(predicate, among, checkpoint));
+        if (among != null && among.isEmpty()) {
+            return new RoaringBitmap();
+        }
+        RecentSelections.Entry entry;
+        boolean claimed;
+        synchronized (lock) {
+            entry = recent.of(predicate);
+            RoaringBitmap known = entry.among(among);
+            if (known != null) {
+                return withoutGone(known);
+            }
+            claimed = entry.claim();
+        }
+        Optional<RoaringBitmap> all =
+                claimed ? selectAhead(predicate, checkpoint) : Optional.empty();
+        if (all.isEmpty()) {
+            return withoutGone(selectHeld(predicate, among, checkpoint));
+        }
+        all.get().runOptimize();
+        RoaringBitmap found =
+                among == null ? all.get().clone() : RoaringBitmap.and(all.get(), among);
+        synchronized (lock) {
+            entry.keep(all.get());
+            return withoutGone(found);
+        }
     }
 
-    /** The same with those that are gone. */
+    /** Of the whole database; empty if that takes large postings, or a long search. */
+    private Optional<RoaringBitmap> selectAhead(SeriesPredicate predicate, Runnable checkpoint) {
+        SeriesPredicate byNames = Selection.withoutSearches(predicate);
+        DoubleSummaryStatistics bytes = new DoubleSummaryStatistics();
+        forEachSet(false, set -> bytes.accept(Selection.postingsBytes(byNames, set)));
+        if (bytes.getMax() > RecentSelections.BYTES_MAX) {
+            return Optional.empty();
+        }
+        RoaringBitmap named = selectHeld(byNames, null, checkpoint);
+        if (!Selection.searches(predicate)) {
+            return Optional.of(named);
+        }
+        return named.cardinalityExceeds(SEARCHED_AHEAD_MAX)
+                ? Optional.empty()
+                : Optional.of(selectHeld(predicate, named, checkpoint));
+    }
+
+    /** As {@link #select}, with those that are gone. */
     RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
                 Selection.searches(predicate),
                 set -> {
-                    if (RoaringBitmap.intersects(among, set.numbers())) {
-                        found.or(new Selection(set, matches, checkpoint).of(predicate, among));
+                    if (among == null || RoaringBitmap.intersects(among, set.numbers())) {
+                        RoaringBitmap tried = among == null ? set.numbers() : among;
+                        found.or(new Selection(set, matches, checkpoint).of(predicate, tried));
                     }
                 });
         return found;
@@ -140,7 +180,13 @@ final class SeriesCatalog {
     /** The tags that some series of one measurement have. */
     SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
         SortedSet<String> tags = new TreeSet<>();
-        forEachSubset(some, false, subset -> subset.addTagKeysOf(measurement, tags));
+        forEachSet(
+                false,
+                set -> {
+                    if (RoaringBitmap.intersects(some, set.numbers())) {
+                        set.measurementTags().addTagKeys(measurement, some, tags);
+                    }
+                });
         return tags;
     }
 
@@ -207,13 +253,8 @@ final class SeriesCatalog {
     }
 
     private void forEachSubset(RoaringBitmap some, Consumer<SubsetNames> question) {
-        forEachSubset(some, true, question);
-    }
-
-    private void forEachSubset(
-            RoaringBitmap some, boolean goesThroughNames, Consumer<SubsetNames> question) {
         forEachSet(
-                goesThroughNames,
+                true,
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
                         question.accept(new SubsetNames(set, some));

@@ -2,6 +2,7 @@ package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.series.KeyVisitor;
+import io.annealdb.storage.series.MeasurementTags;
 import io.annealdb.storage.series.SeriesFileWriter;
 import io.annealdb.storage.series.SeriesSet;
 import java.io.IOException;
@@ -16,6 +17,7 @@ final class SeriesHead implements SeriesSet {
     private final int first;
     private final KeyTable keys = new KeyTable();
     private final Postings postings = new Postings();
+    private final MeasurementTags measurementTags = new MeasurementTags(this);
 
     /**
      * @param first the number of the series that comes first
@@ -102,6 +104,12 @@ final class SeriesHead implements SeriesSet {
     @Override
     public Set<String> tags() {
         return postings.tags();
+    }
+
+    @Override
+    public MeasurementTags measurementTags() {
+
+        return measurementTags;
     }
 
     /** Writes all that is here; nothing may be added meanwhile. */

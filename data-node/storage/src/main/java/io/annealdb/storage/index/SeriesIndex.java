@@ -447,7 +447,7 @@ public final class SeriesIndex implements Closeable {
 
     /** Numbers of the series that match; a bitmap of the caller's own. */
     public RoaringBitmap select(SeriesPredicate predicate) {
-        return catalog.select(predicate);
+        return catalog.select(predicate, null, () -> {});
     }
 
     /** The same of some series alone, as those of a shard: the cost goes with these. */
@@ -467,11 +467,6 @@ public final class SeriesIndex implements Closeable {
     /** The same with those that are gone: deletes apply to them in files that are still read. */
     public RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
         return catalog.selectHeld(predicate, among, () -> {});
-    }
-
-    /** Whether some series have left the memory. */
-    public synchronized boolean hasFiles() {
-        return !numbers.files().isEmpty();
     }
 
     /** By measurement in a range: the tags that some series have. */

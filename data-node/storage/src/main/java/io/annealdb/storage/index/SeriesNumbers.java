@@ -22,6 +22,7 @@ final class SeriesNumbers {
     private SeriesHead leaving;
 
     private List<SeriesFile> files = List.of();
+    private long filesVersion;
 
     SeriesNumbers(long tableBytesMax, StorageMetrics metrics) {
         this.stored = new StoredLookup(tableBytesMax, this::holds, metrics);
@@ -45,6 +46,11 @@ final class SeriesNumbers {
         return files;
     }
 
+    /** Changes whenever {@link #files} do. */
+    long filesVersion() {
+        return filesVersion;
+    }
+
     /** The newest are to leave; those to come are others. */
     void beginLeaving() {
         leaving = newest;
@@ -56,6 +62,7 @@ final class SeriesNumbers {
         leaving.markWritten();
         leaving = null;
         files = List.copyOf(others);
+        filesVersion++;
     }
 
     /**
@@ -65,6 +72,7 @@ final class SeriesNumbers {
      */
     void replaceFiles(List<SeriesFile> others, RoaringBitmap dropped) {
         files = List.copyOf(others);
+        filesVersion++;
         stored.filesReplaced(files, dropped);
     }
 

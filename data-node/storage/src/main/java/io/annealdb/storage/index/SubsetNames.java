@@ -2,9 +2,7 @@ package io.annealdb.storage.index;
 
 import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
-import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
-import io.annealdb.storage.series.TagExamples;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -73,21 +71,6 @@ final class SubsetNames {
                 });
     }
 
-    /** As {@link #addTagKeys}, where all the series are of one measurement. */
-    void addTagKeysOf(String measurement, Set<String> tags) {
-        if (size * PAIRS_A_KEY < set.tags().size()) {
-            addTagKeys(Set.of(measurement), name -> tags);
-        } else if (set instanceof SeriesFile file && size >= TagExamples.SERIES_MIN) {
-            file.tagExamples().addTagKeys(measurement, some, tags);
-        } else {
-            for (String tag : set.tags()) {
-                if (!tags.contains(tag) && set.anyHasTag(some, tag)) {
-                    tags.add(tag);
-                }
-            }
-        }
-    }
-
     /**
      * Tries each tag on each measurement; where these pairs far outnumber the series, reads the
      * keys.
@@ -97,10 +80,7 @@ final class SubsetNames {
     void addTagKeys(Function<String, Set<String>> tagsOf) {
         Set<String> measurements = new LinkedHashSet<>();
         forEachMeasurement(null, measurements::add);
-        addTagKeys(measurements, tagsOf);
-    }
 
-    private void addTagKeys(Set<String> measurements, Function<String, Set<String>> tagsOf) {
         if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
             set.forEach(
                     some,

@@ -75,7 +75,11 @@ final class FileNames implements Names {
 
     @Override
     public RoaringBitmap of(String name, RoaringBitmap among) {
-        byte[] term = Terms.named(start, name);
+        return of(table, Terms.named(start, name), among);
+    }
+
+    /** Those of some series that have a term. */
+    static RoaringBitmap of(SortedTable table, byte[] term, RoaringBitmap among) {
         RoaringBitmap found = new RoaringBitmap();
         TableCursor cursor = table.cursor();
         if (cursor.seekExactly(term)) {
@@ -126,7 +130,8 @@ final class FileNames implements Names {
                                     && (!whole || cursor.length() == term.length);
                             more = !whole && cursor.next()) {
                         step.run();
-                        if (isName(cursor) && pattern.find(name(cursor))) {
+                        if (isName(cursor)
+                                && pattern.find(cursor.key(), start.length, cursor.length())) {
                             Numbers.addTo(
                                     found,
                                     cursor.bytes(),

@@ -42,6 +42,10 @@ final class IntersectionOrder {
         return Each.map(order.steps, Step::part);
     }
 
+    static double bytes(SeriesPredicate predicate, SeriesSet series) {
+        return new IntersectionOrder(series).bytes(predicate);
+    }
+
     private void addAll(List<SeriesPredicate> parts) {
         for (SeriesPredicate part : parts) {
             if (part instanceof SeriesPredicate.All all) {

@@ -1,6 +1,7 @@
 package io.annealdb.storage.series;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
@@ -17,7 +18,7 @@ import org.roaringbitmap.RoaringBitmap;
  */
 public final class Selection {
     /** Trying the key of a series costs about as much as trying so many names. */
-    private static final int KEY_COST = 6;
+    private static final int KEY_COST = 16;
 
     /** Fewer names are tried again each time. */
     private static final int REMEMBERED_MIN = 256;
@@ -64,6 +65,21 @@ public final class Selection {
         }
         return predicate instanceof SeriesPredicate.Any any
                 && Iterables.any(any.parts(), Selection::searches);
+    }
+
+    /** A predicate that matches these series and perhaps others, and has no such expression. */
+    public static SeriesPredicate withoutSearches(SeriesPredicate predicate) {
+        if (!searches(predicate)) {
+            return predicate;
+        }
+        return predicate instanceof SeriesPredicate.All all
+                ? new SeriesPredicate.All(Each.map(all.parts(), Selection::withoutSearches))
+                : new SeriesPredicate.Every();
+    }
+
+    /** How large the smallest postings are that bound a predicate without searches; reads none. */
+    public static double postingsBytes(SeriesPredicate predicate, SeriesSet series) {
+        return IntersectionOrder.bytes(predicate, series);
     }
 
     private static boolean searches(TextPattern pattern) {

@@ -37,7 +37,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     private final Footer footer;
     private final SortedTable keys;
     private final SortedTable names;
-    private final TagExamples tagExamples = new TagExamples(this);
+    private final MeasurementTags measurementTags = new MeasurementTags(this);
     private final RoaringBitmap numbers;
     private final KeyPlaces places;
     private final Set<String> tags = new LinkedHashSet<>();
@@ -331,8 +331,14 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
                 && Numbers.meet(some, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
     }
 
-    public TagExamples tagExamples() {
-        return tagExamples;
+    @Override
+    public int countWithTag(RoaringBitmap some, String tag) {
+        return FileNames.of(names, Terms.tag(tag), some).getCardinality();
+    }
+
+    @Override
+    public MeasurementTags measurementTags() {
+        return measurementTags;
     }
 
     SortedTable keyTable() {

@@ -44,6 +44,16 @@ public interface SeriesSet {
         return RoaringBitmap.intersects(some, values(tag).ofAll());
     }
 
+    /** How many of some series are among these, and have a tag. */
+    default int countWithTag(RoaringBitmap some, String tag) {
+        return RoaringBitmap.andCardinality(some, values(tag).ofAll());
+    }
+
+    /** A set that lasts gives the same one each time. */
+    default MeasurementTags measurementTags() {
+        return new MeasurementTags(this);
+    }
+
     /** The tags that any of these has. */
     Set<String> tags();
 }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard;
 
+import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.MeasurementRange;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -51,17 +53,21 @@ public final class MergedNames extends IndexedNames {
 
     @Override
     public RoaringBitmap visible(SeriesPredicate predicate) {
-        RoaringBitmap visible = new RoaringBitmap();
-        for (HeldShard shard : shards) {
-            progress.run();
-            visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
-        }
+        RoaringBitmap visible =
+                RoaringBitmap.or(
+                        Iterators.transform(
+                                shards.iterator(), shard -> visibleIn(shard, predicate)));
         // Selected last: opening a shard may add series to the index.
         return index.select(predicate, visible, progress);
     }
 
     /** All visible series that match, and perhaps others. */
     private RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
+        progress.run();
+        Optional<RoaringBitmap> atRest = shard.visibleAtRest();
+        if (atRest.isPresent()) {
+            return atRest.get();
+        }
         try (LocalView view = shard.viewOfSeries()) {
             view.setCheckpoint(progress);
             return view.hasDeletes() ? view.visible(predicate) : view.held();
@@ -75,6 +81,7 @@ public final class MergedNames extends IndexedNames {
             SeriesPredicate predicate, MeasurementRange range) {
         boolean byName = isOfMeasurements(predicate);
         List<String> names = byName ? List.copyOf(measurements(predicate, range)) : List.of();
+        Object[] lastFields = new Object[names.size()];
         Map<String, Map<String, Set<FieldType>>> all = new HashMap<>();
         BiConsumer<String, Map<String, Set<FieldType>>> add =
                 (name, fields) -> all.merge(name, fields, FieldType::union);
@@ -83,7 +90,7 @@ public final class MergedNames extends IndexedNames {
             try (LocalView view = view(shard)) {
                 view.setCheckpoint(progress);
                 if (byName && !view.hasDeletes()) {
-                    names.forEach(name -> add.accept(name, view.fields(name)));
+                    addChanged(names, view, lastFields, add);
                 } else {
                     view.fieldsByMeasurement(predicate, range).forEach(add);
                 }
@@ -92,6 +99,25 @@ public final class MergedNames extends IndexedNames {
         MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
         page.addAll(all);
         return page.entries();
+    }
+
+    /**
+     * Shards with equal fields mostly share the map of them.
+     *
+     * @param last by name: the fields that were added last
+     */
+    private static void addChanged(
+            List<String> names,
+            LocalView view,
+            Object[] last,
+            BiConsumer<String, Map<String, Set<FieldType>>> add) {
+        for (int at = 0; at < last.length; at++) {
+            Map<String, Set<FieldType>> fields = view.fields(names.get(at));
+            if (fields != last[at]) {
+                last[at] = fields;
+                add.accept(names.get(at), fields);
+            }
+        }
     }
 
     /** Whether it matches all series of a measurement or none. */

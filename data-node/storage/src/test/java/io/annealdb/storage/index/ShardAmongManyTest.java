@@ -21,6 +21,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -193,6 +195,60 @@ class ShardAmongManyTest {
         }
         assertThat(readsOf(() -> index.select(statement, week(20)))).isZero();
         assertThat(readsOf(() -> index.select(pod("7-"), week(20)))).isPositive();
+    }
+
+    @Test
+    void aNarrowConditionIsLookedUpOnceForAllShards() {
+        SeriesPredicate statement = new SeriesPredicate.TagIs("app", "app3");
+        for (int week = 0; week < 5; week++) {
+            index.select(statement, week(week));
+        }
+        RoaringBitmap ofOtherFile = week(WEEKS - 4);
+        assertThat(
+                        readsOf(
+                                () ->
+                                        assertThat(index.select(statement, ofOtherFile))
+                                                .isEqualTo(matching(statement, ofOtherFile))))
+                .isZero();
+    }
+
+    @Test
+    void theTagsOfAMeasurementAreThoseOfTheSeriesAskedAbout() {
+        for (int round = 0; round < 60; round++) {
+            keys.add(SeriesKey.ofCanonical("m1,t" + round + "=x"));
+            int added = index.idOf(keys.get(keys.size() - 1));
+            RoaringBitmap some = someSeries();
+            some.add(added - random.nextInt(3));
+            String name = "m" + random.nextInt(2);
+            some = index.select(new SeriesPredicate.MeasurementIs(name), some);
+            Set<String> expected = new TreeSet<>();
+            some.forEach((int number) -> expected.addAll(keys.get(number).tags().keySet()));
+            assertThat(index.tagKeysOf(name, some)).isEqualTo(expected);
+        }
+    }
+
+    /** Shared and further bytes take more than one byte to count. */
+    @Test
+    void aFewLongKeysAreReadAmongMany() throws IOException {
+        int first = keys.size();
+        for (int pod = 0; pod < 1_000; pod++) {
+            keys.add(
+                    SeriesKey.ofCanonical(
+                            "long,a="
+                                    + "x".repeat(random.nextInt(5) * 90)
+                                    + random.nextInt(30)
+                                    + "y".repeat(random.nextInt(300))
+                                    + ",b="
+                                    + pod));
+            index.idOf(keys.get(first + pod));
+        }
+        index.pack();
+        for (int from = first; from < keys.size(); from += 50) {
+            List<SeriesKey> read = new ArrayList<>();
+            index.forEachKey(
+                    RoaringBitmap.bitmapOfRange(from, from + 50), (key, number) -> read.add(key));
+            assertThat(read).containsExactlyInAnyOrderElementsOf(keys.subList(from, from + 50));
+        }
     }
 
     @Test

@@ -84,7 +84,7 @@ public abstract class IndexedNames implements NameSource {
     public SortedMap<String, SortedSet<String>> tagKeys(
             SeriesPredicate predicate, MeasurementRange range) {
         RoaringBitmap visible = visible(predicate);
-        Set<String> named = predicate.onlyMeasurements().orElse(Set.of());
+        Set<String> named = predicate.onlyMeasurements(1).orElse(Set.of());
         if (named.size() == 1 && range.after() == null && !visible.isEmpty()) {
             String only = named.iterator().next();
             return new TreeMap<>(Map.of(only, index.tagKeysOf(only, visible)));

@@ -99,6 +99,9 @@ public final class LocalView extends IndexedNames implements ShardView {
      */
     private SnapshotSeries between(long minTime, long maxTime) {
         Snapshot part = snapshot.between(minTime, maxTime);
+        if (part == snapshot) {
+            return all;
+        }
         for (SnapshotSeries known : byTime) {
             if (known.snapshot().hasCachedRows() == part.hasCachedRows()
                     && known.snapshot().files().equals(part.files())) {
@@ -141,7 +144,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     @Override
     public RoaringBitmap visible(SeriesPredicate predicate) {
         RoaringBitmap found = all.select(predicate);
-        if (hasDeletes() && found.getCardinality() >= SnapshotSeries.LISTED_MIN) {
+        if (hasDeletes() && areMany(found.getLongCardinality())) {
             new VisibleSeries(snapshot, index).keepIn(found);
             return found;
         }
@@ -165,6 +168,13 @@ public final class LocalView extends IndexedNames implements ShardView {
                     }
                 });
         return found;
+    }
+
+    /** Whether it pays to apply the deletes to whole files, which is remembered. */
+    private boolean areMany(long series) {
+        return series >= SnapshotSeries.LISTED_MIN
+                || !snapshot.hasCachedRows()
+                        && series * SnapshotSeries.LISTED_MIN > held().getLongCardinality();
     }
 
     @Override
@@ -426,9 +436,6 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     /** Those of the series, and perhaps more: to find out which have any, all names are walked. */
     private static Set<String> measurements(SeriesPredicate predicate, Candidates series) {
-        return predicate
-                .onlyMeasurements()
-                .filter(named -> named.size() <= 2L * series.size())
-                .orElseGet(series::measurements);
+        return predicate.onlyMeasurements(2L * series.size()).orElseGet(series::measurements);
     }
 }

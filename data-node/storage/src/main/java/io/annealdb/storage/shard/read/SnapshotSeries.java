@@ -50,9 +50,7 @@ final class SnapshotSeries {
      */
     RoaringBitmap select(SeriesPredicate predicate) {
         snapshot.loadIds();
-        boolean narrow =
-                Selection.searches(predicate) || !snapshot.hasCachedRows() && index.hasFiles();
-        return narrow
+        return !snapshot.hasCachedRows() || Selection.searches(predicate)
                 ? index.select(predicate, held(), snapshot.checkpoint())
                 : index.select(predicate);
     }
@@ -158,7 +156,8 @@ final class SnapshotSeries {
     /** Numbers of the series that the snapshot holds something of; not to be changed. */
     RoaringBitmap held() {
         if (ids == null) {
-            ids = snapshot.ids();
+            boolean oneFile = snapshot.files().size() == 1 && !snapshot.hasCachedRows();
+            ids = oneFile ? snapshot.files().get(0).file().ids() : snapshot.ids();
         }
         return ids;
     }
@@ -168,15 +167,11 @@ final class SnapshotSeries {
         return series.getCardinality() < LISTED_MIN && snapshot.hasCachedRows();
     }
 
-    /** Leaves out the series that the snapshot holds nothing of. */
+    /** Of series that {@link #select} gave, leaves out those that the snapshot holds nothing of. */
     void keepHeld(RoaringBitmap series) {
-        if (series.getCardinality() >= LISTED_MIN || snapshot.hasCachedRows()) {
+        if (snapshot.hasCachedRows()) {
             series.and(held());
-            return;
         }
-        RoaringBitmap absent = series.clone();
-        snapshot.files().forEach(file -> absent.andNot(file.file().ids()));
-        series.andNot(absent);
     }
 
     /**
@@ -187,6 +182,9 @@ final class SnapshotSeries {
         RoaringBitmap found = select(scan.series());
         if (hasAnswers(progress)) {
             progress.removeAnswered(found);
+        }
+        if (found.isEmpty()) {
+            return Optional.of(found);
         }
         if (found.getCardinality() > Math.min(max, LISTED_MIN)) {
             keepHeld(found);

@@ -73,6 +73,18 @@ class ReadsAheadTest {
     }
 
     @Test
+    void shardsThatATimeCutsAreAskedForNamesWithTheOthers() {
+        assertThat(Answer.of(remote, "SHOW TAG VALUES FROM m1 WITH KEY = host WHERE time > 1200"))
+                .isEqualTo(Answer.of(local, "SHOW TAG VALUES FROM m1 WITH KEY = host"));
+        int trips = remote.roundTrips();
+        Answer.read(
+                remote,
+                "SHOW TAG VALUES FROM m1 WITH KEY = host WHERE time > 1200",
+                Contexts.withShare(ROOM));
+        assertThat(remote.roundTrips() - trips).isEqualTo(1);
+    }
+
+    @Test
     void aFieldThatAMeasurementHasNotIsNotSearchedFor() {
         Answer.read(remote, "SELECT last(f0_0), last(f1_0) FROM m0, m1", Contexts.withShare(ROOM));
 

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import java.util.ArrayList;
@@ -143,9 +144,15 @@ public final class Assumptions {
      * @throws OutdatedPlanException if that does not hold
      */
     void ask(Inquiry<?> inquiry) {
-        if (!inquiry.shards().isEmpty()) {
+        ask(List.of(inquiry));
+    }
+
+    /** The same in one round trip for all. */
+    void ask(List<Inquiry<?>> inquiries) {
+        List<Inquiry<?>> asked = Each.filter(inquiries, one -> !one.shards().isEmpty());
+        if (!asked.isEmpty()) {
             List<Inquiry<?>> all = withChecks(List.of());
-            all.add(0, inquiry);
+            all.addAll(0, asked);
             catalog.ask(all);
             verify();
         }

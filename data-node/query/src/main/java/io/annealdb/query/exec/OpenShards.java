@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardContent;
@@ -81,6 +82,17 @@ public final class OpenShards implements AutoCloseable {
             List<ShardSource> shards, Question<A> question, BiConsumer<ShardSource, A> each) {
         context.checkCancelled();
         assumptions.ask(new Inquiry<>(shards, question, untilCancelled(each)));
+    }
+
+    /** Several questions in one round trip. */
+    public <A> void ask(List<Inquiry<A>> inquiries) {
+        context.checkCancelled();
+        assumptions.ask(
+                Each.map(
+                        inquiries,
+                        one ->
+                                new Inquiry<>(
+                                        one.shards(), one.question(), untilCancelled(one.each()))));
     }
 
     /**

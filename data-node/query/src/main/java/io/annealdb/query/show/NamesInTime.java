@@ -4,12 +4,14 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
+import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,10 +55,13 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
                         .collect(
                                 Collectors.partitioningBy(
                                         shard -> shard.isWithin(minTime, maxTime)));
-        open.askMerged(within.get(true), question, each);
+        BiConsumer<ShardSource, A> parts = (shard, part) -> each.accept(part);
         open.ask(
-                within.get(false),
-                new Question.InTime<>(question, minTime, maxTime),
-                (shard, part) -> each.accept(part));
+                List.of(
+                        new Inquiry<>(within.get(true), new Question.Merged<>(question), parts),
+                        new Inquiry<>(
+                                within.get(false),
+                                new Question.InTime<>(question, minTime, maxTime),
+                                parts)));
     }
 }

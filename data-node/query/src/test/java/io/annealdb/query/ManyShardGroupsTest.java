@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.statement.SelectExecutor;
+import java.util.Iterator;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,37 @@ class ManyShardGroupsTest {
         assertThat(Answer.of(cluster, "SELECT pod, f FROM m WHERE f = 1"))
                 .contains("p" + (pods - 1));
         return cluster.questions();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sample(f, 1000)", "percentile(f, 95)"})
+    void onlyTheRowsOfASliceAreRead(String call) {
+        FakeCluster cluster = cluster(1_000);
+        String sliced = "SELECT " + call + " FROM m GROUP BY h SLIMIT 1";
+        Answer.read(cluster, sliced, Contexts.withShare(1 << 20));
+        assertThat(cluster.rowsScanned()).isEqualTo(GROUPS * 10);
+        assertThat(Answer.of(cluster, sliced))
+                .isEqualTo(
+                        Answer.of(cluster, "SELECT " + call + " FROM m WHERE h = 'h0' GROUP BY h"));
+    }
+
+    @Test
+    void manySeriesAreMergedAFewShardGroupsAtATime() {
+        int pods = 300;
+        FakeCluster cluster = new FakeCluster(pods, 1, 50).create("db");
+        for (int pod = 0; pod < 4 * pods; pod++) {
+            cluster.write("db", "m,pod=p" + pod + " f=1 " + pod);
+        }
+        try (QueryResult result =
+                Answer.begin(cluster, "SELECT f FROM m", Contexts.withShare(1 << 20))) {
+            Iterator<Object[]> rows = result.next().rows();
+            assertThat(rows.next()[0]).isEqualTo(0L);
+            assertThat(cluster.rowsScanned()).isLessThan(4 * pods);
+            for (long time = 1; time < 4 * pods; time++) {
+                assertThat(rows.next()[0]).isEqualTo(time);
+            }
+            assertThat(rows).isExhausted();
+        }
     }
 
     @Test

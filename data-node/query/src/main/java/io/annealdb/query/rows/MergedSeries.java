@@ -55,6 +55,8 @@ public final class MergedSeries implements OrderedRows {
     /** Whether a slice that has too many rows is made shorter. */
     private boolean divisible;
 
+    private boolean overflowed;
+
     /**
      * @param rowsMax how many rows will be looked at
      * @param context its room is that of rows that are gathered at once
@@ -248,6 +250,7 @@ public final class MergedSeries implements OrderedRows {
      */
     private boolean shorten(double read) {
         if (divisible && slices.narrow(gathered.runs(), gathered.share(Math.min(1, read)))) {
+            overflowed = true;
             return true;
         }
         gathered.hold();
@@ -277,6 +280,16 @@ public final class MergedSeries implements OrderedRows {
         sorted.add(new CursorMerge(series, order));
         series = new ArrayList<>();
         gathered.replace(0, all -> List.of());
+    }
+
+    /** Whether rows were dropped, to be read again in a shorter slice. */
+    boolean hasOverflowed() {
+        return overflowed;
+    }
+
+    /** Whether memory has room for several times the rows of this slice. */
+    boolean holdsFew() {
+        return sorted == null && gathered.few();
     }
 
     @Override

@@ -169,6 +169,11 @@ public final class SeriesGroups {
                 .orElse(series);
     }
 
+    /** The same of the series that a read has in shards. */
+    public MeasurementRead narrowed(MeasurementRead read) {
+        return chosen && !read.ofSubquery() ? named().map(read::among).orElse(read) : read;
+    }
+
     /** The series of these groups by their keys, else by their tags; empty if both are too many. */
     private Optional<SeriesPredicate> named() {
         Set<SeriesKey> named = new HashSet<>();

@@ -44,11 +44,17 @@ public final class TimeBatches implements OrderedRows {
             List<List<T>> batches,
             BiFunction<List<T>, QueryContext, OrderedRows> merge,
             QueryContext context) {
-        this.batches =
+        this(
                 batches.stream()
                         .<Function<QueryContext, OrderedRows>>map(
                                 batch -> held -> merge.apply(batch, held))
-                        .iterator();
+                        .iterator(),
+                context);
+    }
+
+    private TimeBatches(
+            Iterator<Function<QueryContext, OrderedRows>> batches, QueryContext context) {
+        this.batches = batches;
         this.context = context;
         this.ofBatch = context.part();
         context.room().onClose(() -> ofBatch.room().close());
@@ -94,27 +100,42 @@ public final class TimeBatches implements OrderedRows {
     /** The rows of one group of series, as {@link MergedSeries} has them. */
     public static OrderedRows of(
             List<Part> parts, RowOrder order, long rowsMax, QueryContext context) {
-        boolean limited = rowsMax < Long.MAX_VALUE;
-        long scans = Each.sum(parts, TimeBatches::scans);
-        if (scans <= (limited ? GROUPS_AT_ONCE : SCANS_MAX)
-                || Iterables.any(parts, part -> part.read().ofSubquery())) {
+        if (Iterables.any(parts, part -> part.read().ofSubquery())) {
             return new MergedSeries(parts, order, rowsMax, context);
         }
-        // By their places: rows that are equal in all else stand in the order of the parts.
-        List<List<Integer>> groups =
-                shardGroups(
-                        IntStream.range(0, parts.size()).boxed().toList(),
-                        place -> times(parts.get(place).source()),
-                        order.ascending());
+        boolean limited = rowsMax < Long.MAX_VALUE;
+        if (Each.sum(parts, TimeBatches::scans) <= (limited ? GROUPS_AT_ONCE : SCANS_MAX)) {
+            return merged(parts, order, rowsMax, context);
+        }
+        List<List<Integer>> groups = indexesByShardGroup(parts, order);
         return new TimeBatches(
                 batches(groups, limited ? 1 : groups.size(), place -> scans(parts.get(place))),
                 (places, held) ->
-                        new MergedSeries(
+                        merged(
                                 places.stream().sorted().map(parts::get).toList(),
                                 order,
                                 rowsMax,
                                 held),
                 context);
+    }
+
+    /** Of parts whose scans may all be open at once. */
+    private static OrderedRows merged(
+            List<Part> parts, RowOrder order, long rowsMax, QueryContext context) {
+        if (rowsMax < Long.MAX_VALUE || !GatheredBatches.areWorthIt(parts, context)) {
+            return new MergedSeries(parts, order, rowsMax, context);
+        }
+        return new TimeBatches(
+                new GatheredBatches(parts, indexesByShardGroup(parts, order), order, context),
+                context);
+    }
+
+    /** Rows that are equal in all else stand in the order of the parts, which indexes restore. */
+    private static List<List<Integer>> indexesByShardGroup(List<Part> parts, RowOrder order) {
+        return shardGroups(
+                IntStream.range(0, parts.size()).boxed().toList(),
+                place -> times(parts.get(place).source()),
+                order.ascending());
     }
 
     /** How many a merge keeps open for a part. */
@@ -177,6 +198,7 @@ public final class TimeBatches implements OrderedRows {
         while ((rows == null || rows.head() == null) && batches.hasNext()) {
             ofBatch.room().close();
             ofBatch = context.part();
+            rows = null; // garbage while the next batch is read
             rows = batches.next().apply(ofBatch);
         }
         return rows.head();

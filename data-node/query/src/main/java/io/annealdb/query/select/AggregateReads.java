@@ -170,7 +170,11 @@ final class AggregateReads {
                 inlined(read, what)
                         .ifPresentOrElse(
                                 subquery -> subquery.merge(reads, out),
-                                () -> addRows(read, sequence, out));
+                                () ->
+                                        addRows(
+                                                listed == null ? read : listed.narrowed(read),
+                                                sequence,
+                                                out));
             }
         }
     }

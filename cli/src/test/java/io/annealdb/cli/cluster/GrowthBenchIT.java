@@ -48,7 +48,9 @@ class GrowthBenchIT {
     @CsvSource({
         "pods, 1, 1, 1, 100000, 1, 1",
         "pods, 1, 1, 1, 1000000, 1, 1",
-        "prometheus, 1, 1, 500, 1, 52, 1",
+        "churn, 3, 1, 1, 40000, 5, 1",
+"churn, 3, 1, 1, 40000, 50, 1",
+"prometheus, 1, 1, 500, 1, 52, 1",
         "prometheus, 1, 1, 5000, 1, 52, 1",
         "prometheus, 1, 1, 500, 1, 520, 1",
         "cluster, 3, 1, 500, 1, 52, 1",
@@ -70,7 +72,7 @@ class GrowthBenchIT {
                 DevCluster.forBench(dir, nodes, 1, "--replication", "" + copies)) {
             cluster.query(1, "", "CREATE DATABASE d");
             long begin = System.nanoTime();
-            load(cluster, measurements, series, weeks, points);
+            load(cluster, measurements, series, weeks, points, set.equals("churn"));
             System.out.printf(
                     "%s: %d nodes, replication %d, %,d measurements of %,d series, %d weeks of %d points%n"
                             + "  load %.1f s, %d MB%n",
@@ -99,15 +101,14 @@ class GrowthBenchIT {
     }
 
     private static void load(
-            DevCluster cluster, int measurements, int series, int weeks, int points) {
-        List<String> lines = new ArrayList<>();
+            DevCluster cluster, int measurements, int series, int weeks, int points, boolean newEachWeek) { List<String> lines = new ArrayList<>();
         for (int point = 0; point < weeks * points; point++) {
             long time = T0 + point / points * WEEK + point % points * SECOND;
-            for (int m = 1; m <= measurements; m++) {
+            String week = newEachWeek && point >= points ? "-" + point / points : ""; for (int m = 1; m <= measurements; m++) {
                 for (int pod = 0; pod < series; pod++) {
                     lines.add(
-                            "m%d,host=h%d,pod=p%d v=%d.5 %d"
-                                    .formatted(m, pod % 50, pod, pod % 100, time));
+                            "m%d,host=h%d,pod=p%d%s v=%d.5 %d"
+                                    .formatted(m, pod % 50, pod, week, pod % 100, time));
                     if (lines.size() == LINES) {
                         write(cluster, lines);
                     }

@@ -12,11 +12,13 @@ public final class TextPattern {
     private final String text;
     private final Set<String> literals; // all that match; null unless it is a list
     private final Program program; // null for a list, as the automaton
+    private final RequiredText required;
     private volatile Automaton automaton;
     private volatile List<Prefix> prefixes; // null until asked for
 
     private TextPattern(String text, PatternNode read) {
         this.text = text;
+        this.required = new RequiredText(read);
         this.literals = LiteralList.of(read).orElse(null);
         this.program = literals == null ? Program.of(read) : null;
         this.automaton = literals == null ? new Automaton(program) : null;
@@ -88,6 +90,9 @@ public final class TextPattern {
 
     /** The same of the bytes {@code [from, to)}. */
     public boolean find(byte[] in, int from, int to) {
+        if (!required.isIn(in, from, to)) {
+            return false;
+        }
         Automaton here = automaton;
         Automaton.State state = here == null ? null : here.start();
         for (int at = from; at < to && state != null; at++) {

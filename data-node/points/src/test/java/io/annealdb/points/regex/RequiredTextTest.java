@@ -1,0 +1,43 @@
+package io.annealdb.points.regex;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RequiredTextTest {
+    private final Random random = new Random(1);
+
+    private String some(int countMax, String choices) {
+        String[] all = choices.split(" ");
+        return random.ints(random.nextInt(countMax + 1), 0, all.length)
+                .mapToObj(i -> all[i])
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void aPartOfSomeBytesMatchesAsInJava() {
+        for (int round = 0; round < 500; round++) {
+            String source = some(5, "a b ab é a? b* a+ . | (ab)? (a|b) (?i:a) ^ b{0}");
+            TextPattern pattern = TextPattern.compile(source);
+            Pattern java = Pattern.compile(source);
+            for (int each = 0; each < 20; each++) {
+                String text = some(6, "a b ab A é");
+                byte[] padded = ("ab" + text + "ba").getBytes(UTF_8);
+                assertThat(pattern.find(padded, 2, padded.length - 2))
+                        .as("%s in %s", source, text)
+                        .isEqualTo(java.matcher(text).find());
+            }
+        }
+    }
+
+    @Test
+    void theLongestRunDecides() {
+        RequiredText required = new RequiredText(new PatternParser("a.*web-[0-9]x").parse());
+        assertThat(required.isIn("web-".getBytes(UTF_8), 0, 4)).isTrue();
+        assertThat(required.isIn("awxb-1x".getBytes(UTF_8), 0, 7)).isFalse();
+    }
+}

@@ -1,6 +1,5 @@
 package io.annealdb.storage.shard;
 
-import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.MeasurementRange;
@@ -13,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -53,21 +51,18 @@ public final class MergedNames extends IndexedNames {
 
     @Override
     public RoaringBitmap visible(SeriesPredicate predicate) {
-        RoaringBitmap visible =
-                RoaringBitmap.or(
-                        Iterators.transform(
-                                shards.iterator(), shard -> visibleIn(shard, predicate)));
+        RoaringBitmap visible = new RoaringBitmap();
+        for (HeldShard shard : shards) {
+            progress.run();
+            visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
+        }
         // Selected last: opening a shard may add series to the index.
         return index.select(predicate, visible, progress);
     }
 
     /** All visible series that match, and perhaps others. */
     private RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
-        progress.run();
-        Optional<RoaringBitmap> atRest = shard.visibleAtRest();
-        if (atRest.isPresent()) {
-            return atRest.get();
-        }
+
         try (LocalView view = shard.viewOfSeries()) {
             view.setCheckpoint(progress);
             return view.hasDeletes() ? view.visible(predicate) : view.held();

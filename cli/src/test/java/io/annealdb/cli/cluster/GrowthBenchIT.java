@@ -49,8 +49,8 @@ class GrowthBenchIT {
         "pods, 1, 1, 1, 100000, 1, 1",
         "pods, 1, 1, 1, 1000000, 1, 1",
         "churn, 3, 1, 1, 40000, 5, 1",
-"churn, 3, 1, 1, 40000, 50, 1",
-"prometheus, 1, 1, 500, 1, 52, 1",
+        "churn, 3, 1, 1, 40000, 50, 1",
+        "prometheus, 1, 1, 500, 1, 52, 1",
         "prometheus, 1, 1, 5000, 1, 52, 1",
         "prometheus, 1, 1, 500, 1, 520, 1",
         "cluster, 3, 1, 500, 1, 52, 1",
@@ -101,10 +101,17 @@ class GrowthBenchIT {
     }
 
     private static void load(
-            DevCluster cluster, int measurements, int series, int weeks, int points, boolean newEachWeek) { List<String> lines = new ArrayList<>();
+            DevCluster cluster,
+            int measurements,
+            int series,
+            int weeks,
+            int points,
+            boolean newEachWeek) {
+        List<String> lines = new ArrayList<>();
         for (int point = 0; point < weeks * points; point++) {
             long time = T0 + point / points * WEEK + point % points * SECOND;
-            String week = newEachWeek && point >= points ? "-" + point / points : ""; for (int m = 1; m <= measurements; m++) {
+            String week = newEachWeek && point >= points ? "-" + point / points : "";
+            for (int m = 1; m <= measurements; m++) {
                 for (int pod = 0; pod < series; pod++) {
                     lines.add(
                             "m%d,host=h%d,pod=p%d%s v=%d.5 %d"

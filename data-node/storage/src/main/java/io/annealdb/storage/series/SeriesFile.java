@@ -187,16 +187,17 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
 
     /** Finds keys that come in order, one after another. For one thread. */
     public Finder finder() {
-        return new Finder(keys.cursor());
+        return new Finder();
     }
 
     /** Goes once through a file for any number of keys. */
-    public static final class Finder {
-        private final TableCursor cursor;
+    public final class Finder {
+        private final TableCursor cursor = keys.cursor();
 
-        private Finder(TableCursor cursor) {
-            this.cursor = cursor;
-        }
+        /** After a key that the file does not have, its filter is asked first. */
+        private boolean found;
+
+        private Finder() {}
 
         /**
          * The number of a key, -1 if the file does not have it.
@@ -204,7 +205,8 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
          * @param key not below that of the call before
          */
         public int find(SeriesKey key) {
-            return cursor.seekExactly(key.bytes()) ? cursor.number() : -1;
+            found = (found || mayHold(key.bytes())) && cursor.seekExactly(key.bytes());
+            return found ? cursor.number() : -1;
         }
     }
 

@@ -216,12 +216,53 @@ final class TableCursor {
             nextChunk = chunk;
             at = chunkEnd;
         }
-        while (next()) {
-            if (compareTo(target, targetLength) >= 0) {
-                return true;
+        while (at < chunkEnd || enterNext()) {
+            if (skipBelow(target, targetLength)) {
+                return next();
             }
         }
         return false;
+    }
+
+    /**
+     * Stops before the first entry of this chunk that is not below a key; false at its end. An
+     * entry that shares more with the one before than that does with the key is below it too, so
+     * the keys between are not put together.
+     */
+    private boolean skipBelow(byte[] target, int targetLength) {
+        int matched = standing ? commonPrefix(key, 0, length, target, 0, targetLength) : 0;
+        while (at < chunkEnd) {
+            int entry = at;
+            int shared = readUnsigned();
+            int rest = readUnsigned();
+            if (shared <= matched) {
+                int same = commonPrefix(bytes, at, at + rest, target, shared, targetLength);
+                matched = shared + same;
+                if (matched == targetLength
+                        || same < rest && (bytes[at + same] & 0xFF) > (target[matched] & 0xFF)) {
+                    if (shared > key.length) {
+                        key = new byte[2 * shared];
+                    }
+                    System.arraycopy(target, 0, key, 0, shared);
+                    at = entry;
+                    return true;
+                }
+            }
+            at += rest;
+            int value = readUnsigned();
+            at += value;
+        }
+        return false;
+    }
+
+    private static int commonPrefix(
+            byte[] one, int from, int to, byte[] other, int otherFrom, int otherTo) {
+        int most = Math.min(to - from, otherTo - otherFrom);
+        int same = 0;
+        while (same < most && one[from + same] == other[otherFrom + same]) {
+            same++;
+        }
+        return same;
     }
 
     /** As {@link #seek}: whether it stands at that very key. */

@@ -104,6 +104,42 @@ class SeriesFileTest {
         assertThat(walked).isEqualTo(List.copyOf(values.values()));
     }
 
+    /** Of three letters, so that many keys begin with others, and share much. */
+    @Test
+    void keysThatAreThereAreFoundAndNoOthers() throws IOException {
+        Random random = new Random(1);
+        Map<SeriesKey, Integer> asked = new TreeMap<>();
+        Map<String, Integer> values = new TreeMap<>();
+        for (int number = 0; number < 4_000; number++) {
+            StringBuilder value = new StringBuilder(number % 7 == 0 ? "b".repeat(300) : "");
+            random.ints(random.nextInt(1, 9), 0, 3).forEach(at -> value.append("abé".charAt(at)));
+            if (asked.putIfAbsent(key(value.toString()), number % 2 == 0 ? number : -1) == null
+                    && number % 2 == 0) {
+                values.put(value.toString(), number);
+            }
+        }
+        SeriesFile file = write("f.series", values);
+        TableCursor cursor = file.keyTable().cursor();
+        TreeSet<SeriesKey> held =
+                new TreeSet<>(values.keySet().stream().map(SeriesFileTest::key).toList());
+        SeriesFile.Finder inOrder = file.finder();
+
+        asked.forEach(
+                (key, number) -> {
+                    assertThat(file.find(key)).isEqualTo(number);
+                    assertThat(inOrder.find(key)).isEqualTo(number);
+                    if (random.nextInt(5) == 0) {
+                        boolean found = cursor.seek(key.bytes(), key.bytes().length);
+                        assertThat(
+                                        found
+                                                ? SeriesKey.ofCanonical(
+                                                        cursor.key(), 0, cursor.length())
+                                                : null)
+                                .isEqualTo(held.ceiling(key));
+                    }
+                });
+    }
+
     /** As in a file that was merged of others, around a smaller one. */
     @Test
     void aNumberBetweenThoseOfAFileIsNotInItsSubset() throws IOException {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,9 @@ final class IdleFlush {
 
     /** Backlog of a cache that makes a file worth having: a row of many series is none. */
     static final long FILE_BYTES_MIN = 8L << 20;
+
+    /** The same of a shard whose time is over: no agent goes on writing to it. */
+    static final long PAST_FILE_BYTES_MIN = 1L << 20;
 
     /** Longer than agents wait between two batches: they mostly send every ten seconds. */
     static final Duration SHORT_PAUSE = Duration.ofSeconds(15);
@@ -78,7 +82,7 @@ final class IdleFlush {
         for (LocalShard shard : shards) {
             long paused = pausedMillis(shard);
             boolean idle = paused >= pause.toMillis();
-            boolean full = shard.cacheSize().backlog() >= FILE_BYTES_MIN;
+            boolean full = shard.cacheSize().backlog() >= fileBytesMin(shard);
             try {
                 boolean due =
                         idle || full && paused >= SHORT_PAUSE.toMillis() || shard.holdsUpJournal();
@@ -98,6 +102,11 @@ final class IdleFlush {
                 LOG.error("{} could not be flushed", shard, e);
             }
         }
+    }
+
+    private long fileBytesMin(LocalShard shard) {
+        long endMillis = TimeUnit.NANOSECONDS.toMillis(shard.spec().grid().range().end());
+        return endMillis <= clock.millis() ? PAST_FILE_BYTES_MIN : FILE_BYTES_MIN;
     }
 
     /** Nothing depends on it, so it adds no file while merges fail, and pauses after a failure. */

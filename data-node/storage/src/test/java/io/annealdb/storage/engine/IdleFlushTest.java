@@ -7,9 +7,14 @@ import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
+import io.annealdb.points.TimeRange;
+import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.HashKey;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.EngineOptions;
+import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.metrics.StorageMetrics;
@@ -59,6 +64,22 @@ class IdleFlushTest {
             lookAfter(PAUSE, much, little);
             assertThat(little.hasUnflushedRows()).isFalse();
         }
+    }
+
+    @Test
+    void aShardWhoseTimeIsOverIsFlushedWithLess() throws Exception {
+        Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
+        String text = "x".repeat((int) IdleFlush.PAST_FILE_BYTES_MIN + 1_000);
+        LocalShard past = written(fixture.engine, 1, text);
+        GridGeometry all = new GridGeometry(new TimeRange(0, Long.MAX_VALUE), new HashKey(11, 13));
+        LocalShard current =
+                written(fixture.engine, new ShardSpec(new ShardId(2), "nab", "autogen", all), text);
+
+        lookAfter(IdleFlush.SHORT_PAUSE, past, current);
+
+        assertThat(past.hasUnflushedRows()).isFalse();
+        assertThat(current.hasUnflushedRows()).isTrue();
+        fixture.engine.close();
     }
 
     @Test
@@ -236,7 +257,12 @@ class IdleFlushTest {
     }
 
     private static LocalShard written(LocalEngine engine, long id, String text) throws Exception {
-        LocalShard shard = TestEngine.opened(engine.openOrCreate(TestEngine.spec(id)));
+        return written(engine, TestEngine.spec(id), text);
+    }
+
+    private static LocalShard written(LocalEngine engine, ShardSpec spec, String text)
+            throws Exception {
+        LocalShard shard = TestEngine.opened(engine.openOrCreate(spec));
         Rows.Builder rows = Rows.builder();
         rows.add(
                 SeriesKey.ofCanonical("log,host=a"),

@@ -1,10 +1,10 @@
 package io.annealdb.storage.index;
 
 import io.annealdb.points.SeriesKey;
-import io.annealdb.storage.series.FileSubset;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
 import io.annealdb.storage.series.MergedWalk;
+import io.annealdb.storage.series.SortedSeries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class OrderedSeries {
     /** Places where the series may be cut, for each part. */
     private static final int CUTS_A_PART = 8;
 
-    private final List<FileSubset> stored;
+    private final List<SortedSeries> stored;
     private final int[] inMemory;
     private final IntFunction<SeriesKey> keys;
     private final int count;
@@ -27,12 +27,12 @@ public final class OrderedSeries {
      * @param inMemory the numbers of those that are in no file, in order
      * @param keys of these
      */
-    OrderedSeries(List<FileSubset> stored, int[] inMemory, IntFunction<SeriesKey> keys) {
+    OrderedSeries(List<SortedSeries> stored, int[] inMemory, IntFunction<SeriesKey> keys) {
         this.stored = stored;
         this.inMemory = inMemory;
         this.keys = keys;
         int all = inMemory.length;
-        for (FileSubset subset : stored) {
+        for (SortedSeries subset : stored) {
             all += subset.size();
         }
         this.count = all;

@@ -9,6 +9,7 @@ import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.KeyWalk;
 import io.annealdb.storage.series.SeriesFile;
+import io.annealdb.storage.series.SortedSeries;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,14 +50,31 @@ public final class SeriesListing implements Closeable {
 
     /** Some series, in the order of their keys; without those that came later. */
     public OrderedSeries inOrder(RoaringBitmap some) {
+        return inOrder(some, subsets(some));
+    }
+
+    /**
+     * The same, where the keys of those in files come from the caller.
+     *
+     * @param stored together those of the series that are {@link #inFiles}
+     */
+    public OrderedSeries inOrder(RoaringBitmap some, List<? extends SortedSeries> stored) {
         int[] inMemory = {};
         for (KeysInMemory keys : newest) {
             inMemory = KeyOrder.merged(inMemory, keys.inOrder(some), this::key);
         }
-        return new OrderedSeries(subsets(some), inMemory, this::key);
+        return new OrderedSeries(List.copyOf(stored), inMemory, this::key);
     }
 
-    private List<FileSubset> subsets(RoaringBitmap some) {
+    /** Those of some series whose keys are not in memory; a bitmap of the caller's own. */
+    public RoaringBitmap inFiles(RoaringBitmap some) {
+        RoaringBitmap stored = some.clone();
+        newest.forEach(keys -> stored.remove(keys.first(), (long) keys.first() + keys.size()));
+        return stored;
+    }
+
+    /** Of each file that has any of some series. */
+    public List<FileSubset> subsets(RoaringBitmap some) {
         List<FileSubset> subsets = new ArrayList<>();
         files.forEach(file -> file.subset(some).ifPresent(subsets::add));
         return subsets;

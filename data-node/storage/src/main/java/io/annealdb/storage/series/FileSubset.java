@@ -10,7 +10,7 @@ import org.roaringbitmap.RoaringBitmap;
  * a walk reads only these chunks, so that its cost goes with the series that are asked for. For any
  * thread.
  */
-public final class FileSubset {
+public final class FileSubset implements SortedSeries {
     /** With fewer of these series in a chunk, most of its keys are skipped. */
     private static final int DENSE_MIN = 16;
 
@@ -38,6 +38,7 @@ public final class FileSubset {
         this.filter = new NumberFilter(series, sparse);
     }
 
+    @Override
     public int size() {
         return series.getCardinality();
     }
@@ -46,11 +47,12 @@ public final class FileSubset {
         return filter.has(number);
     }
 
-    /**
-     * Prefixes of keys that cut these series into parts of about the same size.
-     *
-     * @param countMax fewer if they lie in fewer chunks
-     */
+    /** How many chunks a walk reads. */
+    public int chunkCount() {
+        return chunks.cardinality();
+    }
+
+    @Override
     public List<byte[]> cuts(int countMax) {
         int count = chunks.cardinality();
         int parts = Math.min(count, countMax + 1);
@@ -65,7 +67,7 @@ public final class FileSubset {
         return cuts;
     }
 
-    /** Over those whose keys are in a range. */
+    @Override
     public KeyWalk walk(KeyRange range) {
         return new Walk(range);
     }

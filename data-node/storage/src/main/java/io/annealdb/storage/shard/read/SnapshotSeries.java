@@ -4,7 +4,6 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.index.KeysInMemory;
 import io.annealdb.storage.index.SeriesIndex;
-import io.annealdb.storage.index.SeriesListing;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Optional;
@@ -27,7 +26,7 @@ final class SnapshotSeries {
     private Snapshot snapshot; // replaced by equal ones that know undeleted series
     private final SeriesIndex index;
     private volatile KeysInMemory newestKeys; // null until series are listed by them
-    private volatile SeriesListing listing; // null until it is needed
+    private volatile KeySources keySources; // null until it is needed
     private RoaringBitmap ids;
     private SeriesPredicate lastPredicate; // null before the first
     private Candidates lastCandidates;
@@ -142,15 +141,17 @@ final class SnapshotSeries {
             return new ListedCandidates(
                     ids, id -> known.has(id) ? known.key(id) : index.key(id), found);
         }
-        return new WalkedCandidates(index, listing(), found);
+        KeySources keys = keySources();
+        return new WalkedCandidates(
+                index, keys.listing(), found, keys.inOrder(found, snapshot.files()));
     }
 
     /** Not older than what was selected before. */
-    private SeriesListing listing() {
-        if (listing == null) {
-            listing = index.listing();
+    private KeySources keySources() {
+        if (keySources == null) {
+            keySources = new KeySources(index.listing());
         }
-        return listing;
+        return keySources;
     }
 
     /** Numbers of the series that the snapshot holds something of; not to be changed. */
@@ -206,15 +207,15 @@ final class SnapshotSeries {
      */
     long outdatedBytes() {
         KeysInMemory keys = newestKeys;
-        SeriesListing listed = listing;
+        KeySources listed = keySources;
         return (keys == null ? 0 : keys.writtenBytes())
-                + (listed == null ? 0 : listed.writtenBytes());
+                + (listed == null ? 0 : listed.listing().writtenBytes());
     }
 
     /** Leaves the snapshot open. */
     void close() {
-        if (listing != null) {
-            listing.close();
+        if (keySources != null) {
+            keySources.close();
         }
     }
 }

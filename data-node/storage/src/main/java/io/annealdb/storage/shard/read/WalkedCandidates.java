@@ -29,15 +29,11 @@ final class WalkedCandidates implements Candidates {
 
     /**
      * @param numbers not to be changed from here on
+     * @param series the same in order
      */
-    WalkedCandidates(SeriesIndex index, SeriesListing listing, RoaringBitmap numbers) {
-        this(
-                index,
-                listing,
-                numbers,
-                listing.inOrder(numbers),
-                KeyRange.ALL,
-                numbers.getCardinality());
+    WalkedCandidates(
+            SeriesIndex index, SeriesListing listing, RoaringBitmap numbers, OrderedSeries series) {
+        this(index, listing, numbers, series, KeyRange.ALL, numbers.getCardinality());
     }
 
     private WalkedCandidates(

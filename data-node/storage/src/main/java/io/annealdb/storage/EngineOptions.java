@@ -98,6 +98,11 @@ public record EngineOptions(
         return seriesOnHeapMax / SUBCELLS_SHARE;
     }
 
+    /** Block files of a database with more series together do not wait for their indexes. */
+    public long unindexedSeriesMax() {
+        return 2L * seriesOnHeapMax;
+    }
+
     /** What a node runs with. */
     public static EngineOptions defaults() {
         long heap = Runtime.getRuntime().maxMemory();

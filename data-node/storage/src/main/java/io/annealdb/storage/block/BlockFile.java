@@ -136,8 +136,14 @@ public final class BlockFile extends PinnedFile {
         return observer;
     }
 
+    /** When {@link #writeIndex} has work to do; reads nothing. */
+    public PendingIndex pendingIndex() {
+        return index.pending();
+    }
+
     /**
-     * Writes down where the blocks of each series lie, so that the next start need not find it out.
+     * Writes down where the blocks of each series lie, so that the next opening need not find it
+     * out. It is tried once; one thread at a time may call this.
      *
      * @param numbers those that the series have here
      */
@@ -149,6 +155,11 @@ public final class BlockFile extends PinnedFile {
                 unpin();
             }
         }
+    }
+
+    /** The file goes without its index until it is opened again. */
+    public void giveUpIndex() {
+        index.giveUpWriting();
     }
 
     /** Writes down what spares a comparison reading all series; no loss if the disk refuses. */
@@ -196,7 +207,7 @@ public final class BlockFile extends PinnedFile {
                 true);
     }
 
-    /** The same; of very many series where they lie is read once somebody asks. */
+    /** The same; of many series where they lie is read once somebody asks. */
     public static BlockFile openStored(
             Directory directory, String path, Observer observer, SeriesNumbering numbering)
             throws IOException {

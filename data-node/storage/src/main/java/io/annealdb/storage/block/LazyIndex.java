@@ -21,10 +21,16 @@ import org.slf4j.LoggerFactory;
 final class LazyIndex implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LazyIndex.class);
 
-    /** Of the keys of all series, unpacked: with more a start does not read them. */
+    /** With more series an opening looks up no keys, and their table gets a side file. */
+    private static final int FEW_SERIES_MAX = 256;
+
+    /** Of the keys of all series, unpacked: with more they are many, and are not counted. */
     private static final int KEYS_BYTES_MAX = 1 << 18;
 
-    /** With more the table of series gets a side file. */
+    /** Without the bytes that a key shares with the one before. */
+    private static final int USUAL_KEY_BYTES = 32;
+
+    /** With more the side file does not wait until its series are in series files. */
     private static final int UNINDEXED_BYTES_MAX = 1 << 20;
 
     /** Of the footer's index, unpacked: with more the table of blocks gets a side file. */
@@ -35,6 +41,11 @@ final class LazyIndex implements Closeable {
     private final List<PageFile> sideFiles = new CopyOnWriteArrayList<>();
     private SeriesNumbering numbering; // null if the tables were read at once
     private Shape[] shapes;
+    private int seriesCount; // estimated if the keys are very many
+
+    /** Whether the table of series is to get a side file, which has not been tried yet. */
+    private volatile boolean unindexed;
+
     private volatile BlockTable blocks; // null until it is read
     private volatile SeriesTable series; // the same; read after the blocks
 
@@ -51,7 +62,13 @@ final class LazyIndex implements Closeable {
      * @param atOnce whether both tables are read from the footer here, however large they are
      */
     void open(SeriesNumbering numbers, boolean atOnce) throws IOException {
-        if (atOnce || file.rawBytes(Sections.SERIES) <= KEYS_BYTES_MAX && !hasManyBlocks()) {
+        int keyBytes = file.rawBytes(Sections.SERIES);
+        seriesCount =
+                keyBytes > KEYS_BYTES_MAX
+                        ? Math.max(FEW_SERIES_MAX + 1, keyBytes / USUAL_KEY_BYTES)
+                        : SeriesCursor.count(file.section(Sections.SERIES));
+        unindexed = hasManySeries() && (atOnce || !PageFile.exists(file, SeriesTable.FILE));
+        if (atOnce || !hasManySeries() && !hasManyBlocks()) {
             blocks = buildBlocks();
             series = SeriesTable.fromFooter(file, blocks.blockCount(), numbers);
         } else {
@@ -131,13 +148,14 @@ final class LazyIndex implements Closeable {
             if (blocks == null) {
                 blocks = file.whileOpen(this::buildBlocks);
             }
-            if (series == null && hasManyKeys()) {
+            if (series == null && hasManySeries()) {
                 series = file.whileOpen(this::pagedSeries).orElse(null);
             }
             if (series == null) {
                 series =
                         file.whileOpen(
                                 () -> SeriesTable.fromFooter(file, blocks.blockCount(), numbering));
+                unindexed = hasManySeries();
                 noteIfUnwritten();
             }
         } finally {
@@ -184,6 +202,10 @@ final class LazyIndex implements Closeable {
         return pages;
     }
 
+    private boolean hasManySeries() {
+        return seriesCount > FEW_SERIES_MAX;
+    }
+
     private boolean hasManyKeys() {
         return file.rawBytes(Sections.SERIES) > UNINDEXED_BYTES_MAX;
     }
@@ -199,11 +221,31 @@ final class LazyIndex implements Closeable {
         }
     }
 
+    /** Series that have not been read may be in any series file. */
+    PendingIndex pending() {
+        return unindexed
+                ? new PendingIndex(knowsIds() ? end(ids()) : 1, seriesCount)
+                : PendingIndex.NONE;
+    }
+
+    private static int end(RoaringBitmap ids) {
+        return ids.isEmpty() ? 0 : ids.last() + 1;
+    }
+
+    void giveUpWriting() {
+        unindexed = false;
+    }
+
     /** Moves the table of series into its side file, unless the numbers cannot be stored. */
     void write(SeriesNumbering numbers) throws IOException {
-        long meaning = numbers.store(ids());
+        RoaringBitmap ids = series().numbers;
+        if (!unindexed || !hasManyKeys() && end(ids) > numbers.storedEnd()) {
+            return;
+        }
+        giveUpWriting();
+        long meaning = numbers.store(ids);
         if (meaning != 0) {
-            series().writeBeside(file, meaning);
+            series.writeBeside(file, meaning);
             Optional<PageFile> pages = openBeside(SeriesTable.FILE);
             if (pages.isPresent()) {
                 pages.get().takeHead();

@@ -99,6 +99,11 @@ final class PageFile implements Closeable {
         out.append(RecordFile.record(END, end.toBytes()));
     }
 
+    /** Whether there is one; it may be of no use. */
+    static boolean exists(BlockFile of, Kind kind) throws IOException {
+        return of.directory().exists(SideFiles.path(of.path(), kind.suffix));
+    }
+
     /** Empty if there is none that can be used. */
     static Optional<PageFile> open(BlockFile of, Kind kind) {
         String path = SideFiles.path(of.path(), kind.suffix);

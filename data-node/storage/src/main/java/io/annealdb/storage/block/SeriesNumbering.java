@@ -20,6 +20,11 @@ public interface SeriesNumbering {
         return false;
     }
 
+    /** Series with lower numbers keep them over the next start as it is. */
+    default int storedEnd() {
+        return 0;
+    }
+
     /**
      * Has series keep their numbers over the next start, however this process ends.
      *

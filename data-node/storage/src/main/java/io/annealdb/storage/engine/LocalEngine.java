@@ -85,6 +85,7 @@ public final class LocalEngine implements Engine {
     private Scheduler.Task idleFlushes = () -> {};
     private final PurgePauses purgePauses;
     private final ColdMerges coldMerges;
+    private final PendingIndexes pendingIndexes;
     private final FolderWatch folderWatch;
     private Scheduler.Task rests = () -> {};
     private Scheduler.Task seriesSweeps = () -> {};
@@ -156,6 +157,9 @@ public final class LocalEngine implements Engine {
                         purgePauses::isPaused,
                         clock,
                         metrics);
+        this.pendingIndexes =
+                new PendingIndexes(
+                        shards.loaded(), options.unindexedSeriesMax(), owner.sideFiles(), clock);
         this.folderWatch = new FolderWatch(identity, journal, shards, owner, metrics);
         registry.gauge("storage.cache.bytes", () -> (Gauge<Long>) caches::bytes);
         registry.gauge("storage.series.heap.bytes", () -> (Gauge<Long>) seriesHeap::bytes);
@@ -293,6 +297,9 @@ public final class LocalEngine implements Engine {
         ShardChecks.checkSome(shards.loaded(), metrics);
         coldMerges.look();
         gate.lookIfReadOnly();
+        if (!gate.isReadOnly()) {
+            pendingIndexes.look();
+        }
         folderWatch.look();
     }
 
@@ -535,6 +542,7 @@ public final class LocalEngine implements Engine {
         closed = true;
         shards.stop();
         caches.stop();
+        pendingIndexes.stop();
         shortage.stop();
         idleFlushes.cancel();
         rests.cancel();

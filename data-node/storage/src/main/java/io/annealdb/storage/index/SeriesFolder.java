@@ -42,7 +42,7 @@ final class SeriesFolder {
     private final String folder;
     private int nextFile = 1;
     private int firstLog;
-    private int firstFree;
+    private volatile int firstFree;
     private List<Integer> files = new ArrayList<>();
 
     /** What numbers of series in files mean; 0 while there is nothing to rely on. */

@@ -226,6 +226,11 @@ public final class SeriesIndex implements Closeable {
         return new StoredNumbers(this, folder);
     }
 
+    /** As {@link SeriesNumbering#storedEnd}; takes no lock. */
+    public int storedEnd() {
+        return folder.firstFree();
+    }
+
     /** Whether series are in files, all of them; they count as asked for. */
     synchronized boolean areStored(RoaringBitmap some) {
         metrics.series.inc(gone.noteAsked(some));
@@ -290,7 +295,7 @@ public final class SeriesIndex implements Closeable {
     }
 
     /** Moves the newest series into a file now. */
-    void pack() throws IOException {
+    public void pack() throws IOException {
         boolean done = false;
         try {
             packer.pack();

@@ -29,6 +29,11 @@ final class StoredNumbers implements SeriesNumbering {
     }
 
     @Override
+    public int storedEnd() {
+        return index.storedEnd();
+    }
+
+    @Override
     public long store(RoaringBitmap numbers) throws IOException {
         if (!index.areStored(numbers)) {
             index.pack();

@@ -18,6 +18,7 @@ import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.SummedView;
+import io.annealdb.storage.block.PendingIndex;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.read.RestingSums;
@@ -295,7 +296,8 @@ public final class HeldShard implements Shard {
         return isOpen() && !hasDeletes() ? look(LocalShard::view) : view();
     }
 
-    SeriesIndex index() {
+    /** That of its database. */
+    public SeriesIndex index() {
         return services.index();
     }
 
@@ -323,6 +325,21 @@ public final class HeldShard implements Shard {
     /** Whether it rests, and has files that are merged, or deletes that go, once it is cold. */
     public boolean restsUnmerged() {
         return !mergeFailed && atRest().filter(resting -> !resting.merged()).isPresent();
+    }
+
+    /** Of all its files; opens nothing. */
+    public PendingIndex pendingIndex() {
+        LocalShard shard = open;
+        return shard == null ? rest.pendingIndex() : shard.pendingIndex();
+    }
+
+    /** Writes those that are due; on the executor of side files. */
+    public void writeIndexes() throws IOException {
+        lookAndRest(
+                shard -> {
+                    shard.writeIndexes();
+                    return shard;
+                });
     }
 
     /** A merge that has failed may be planned again; opens nothing. */

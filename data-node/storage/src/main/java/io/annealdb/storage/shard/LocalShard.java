@@ -20,6 +20,7 @@ import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.SummedView;
+import io.annealdb.storage.block.PendingIndex;
 import io.annealdb.storage.cache.CacheSize;
 import io.annealdb.storage.shard.read.LocalPins;
 import io.annealdb.storage.shard.read.LocalView;
@@ -356,6 +357,24 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** Of all its files. */
+    PendingIndex pendingIndex() {
+        PendingIndex all = PendingIndex.NONE;
+        for (ShardFile file : state.files().files()) {
+            all = all.plus(file.file().pendingIndex());
+        }
+        return all;
+    }
+
+    /** Writes the indexes that are due. */
+    void writeIndexes() {
+        for (ShardFile file : state.files().files()) {
+            if (file.file().pendingIndex().isDue(state.services().index().storedEnd())) {
+                state.watch().writeIndex(file.file());
+            }
+        }
+    }
+
     /** As {@link ShardDigest#resume}. */
     void resumeSums(RestingSums sums) {
         digest.resume(sums);
@@ -378,7 +397,8 @@ public final class LocalShard implements Shard {
                         rowCount(),
                         state.files().files().size(),
                         knownSeries(),
-                        upkeep.isMerged());
+                        upkeep.isMerged(),
+                        pendingIndex());
         restingSums = digest.toRest(rest.root().isPresent());
         try {
             state.close();

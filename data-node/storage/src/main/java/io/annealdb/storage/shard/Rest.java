@@ -5,6 +5,7 @@ import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.Fence;
+import io.annealdb.storage.block.PendingIndex;
 import java.util.Map;
 import java.util.Optional;
 import org.roaringbitmap.RoaringBitmap;
@@ -18,6 +19,7 @@ import org.roaringbitmap.RoaringBitmap;
  * @param files how many block files it has
  * @param seriesByFile the numbers of each file's series, by its name; empty if they were not read
  * @param merged whether even a cold shard would have no files merged, and no deletes purged
+ * @param pendingIndex of its files, if it has been open
  */
 record Rest(
         Optional<ShardRoot> root,
@@ -29,7 +31,8 @@ record Rest(
         long rows,
         int files,
         Optional<Map<String, RoaringBitmap>> seriesByFile,
-        boolean merged) {
+        boolean merged,
+        PendingIndex pendingIndex) {
     /** Of a shard that has nothing. */
     static final Rest EMPTY =
             new Rest(
@@ -42,7 +45,8 @@ record Rest(
                     0,
                     0,
                     Optional.of(Map.of()),
-                    true);
+                    true,
+                    PendingIndex.NONE);
 
     /** Series that lie scattered take up to two bytes each. */
     private static final int SMALL_SERIES_BYTES = 1_024;
@@ -73,7 +77,8 @@ record Rest(
                         rows,
                         files,
                         Optional.empty(),
-                        merged)
+                        merged,
+                        pendingIndex)
                 : this;
     }
 }

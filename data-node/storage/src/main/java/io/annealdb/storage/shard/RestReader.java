@@ -11,6 +11,7 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.ShardSpec;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
+import io.annealdb.storage.block.PendingIndex;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.log.LogFormat;
 import io.annealdb.storage.log.RecordFile;
@@ -89,7 +90,8 @@ final class RestReader {
                         rows,
                         manifest.files().size(),
                         Optional.empty(),
-                        manifest.files().size() <= 1 && !anySettled(settling.settled())));
+                        manifest.files().size() <= 1 && !anySettled(settling.settled()),
+                        PendingIndex.NONE));
     }
 
     private boolean anySettled(SettledCells settled) {

@@ -22,7 +22,8 @@ class RestTest {
                 8,
                 1,
                 Optional.of(Map.of("1", RoaringBitmap.bitmapOf(scattered))),
-                true);
+                true,
+                none.pendingIndex());
     }
 
     @Test

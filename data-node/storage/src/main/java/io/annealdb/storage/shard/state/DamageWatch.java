@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Told by a shard's block files what is read of them, and what is broken. May be called under the
- * shard's lock: the loss is noted at once, the file is set aside a moment later, and only once that
- * note is on disk. Whoever tells others what the shard holds waits for that.
+ * Notified by a shard's block files of reads and of damage. May be called under the shard's lock:
+ * the loss is noted at once, the file is set aside a moment later, and only once that note is on
+ * disk. Whoever tells others what the shard holds waits for that.
  */
 public final class DamageWatch implements BlockFile.Observer {
     private static final Logger LOG = LoggerFactory.getLogger(DamageWatch.class);
@@ -122,13 +122,15 @@ public final class DamageWatch implements BlockFile.Observer {
         }
     }
 
-    private void writeIndex(BlockFile file) {
+    /** As {@link BlockFile#writeIndex}, on the executor of side files; a failure is logged. */
+    public void writeIndex(BlockFile file) {
         try {
             services.owner().checkRoom(file.seriesCount() * INDEX_BYTES_PER_SERIES);
             file.writeIndex(services.index().numbering());
         } catch (IOException | RuntimeException e) {
+            file.giveUpIndex();
             LOG.info(
-                    "After the next start who first asks for series of {} waits longer: {}",
+                    "{} gets no index, so its first read after a start takes longer: {}",
                     file.path(),
                     e.getMessage());
         }

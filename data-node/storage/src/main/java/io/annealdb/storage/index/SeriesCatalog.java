@@ -20,13 +20,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Answers questions about all series of a database. Writers need the index's lock, so only lookups
  * among the newest series hold it: no search, no listing of names, no read of a file.
  */
-final class SeriesCatalog {
+public final class SeriesCatalog {
     /** Regular expressions are tried on so many series of shards that may not be read. */
     private static final int SEARCHED_AHEAD_MAX = 1_024;
 
@@ -84,8 +86,23 @@ final class SeriesCatalog {
         return files;
     }
 
-    /** The keys of some series; given under no lock. */
-    void forEachKey(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
+    /** The keys of some series, in any order; given under no lock. */
+    public void forEachKey(RoaringBitmap some, ObjIntConsumer<SeriesKey> visitor) {
+        forEachKey(
+                some,
+                null,
+                (key, number) -> {
+                    visitor.accept(key, number);
+                    return true;
+                });
+    }
+
+    /**
+     * The same of those above a key, until no more are wanted.
+     *
+     * @param after null for all
+     */
+    public void forEachKey(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
         if (some.isEmpty()) {
             return;
         }
@@ -94,8 +111,8 @@ final class SeriesCatalog {
         }
     }
 
-    /** All series as they are. */
-    SeriesListing listing() {
+    /** All series as they are, for whoever reads many in their order. */
+    public SeriesListing listing() {
         synchronized (lock) {
             List<KeysInMemory> newest = new ArrayList<>();
             newest.add(numbers.newest().keys());
@@ -106,12 +123,23 @@ final class SeriesCatalog {
         }
     }
 
+    /** Numbers of the series that match; a bitmap of the caller's own. */
+    public RoaringBitmap select(SeriesPredicate predicate) {
+        return select(predicate, null);
+    }
+
+    /** The same of some series alone, as those of a shard: the cost goes with these. */
+    public RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
+        return select(predicate, among, () -> {});
+    }
+
     /**
-     * Numbers of the series that match; a bitmap of the caller's own.
-     *
      * @param among null for all
+     * @param checkpoint run every few names that a regular expression is tried on; ends it by
+     *     throwing
      */
-    RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
+    public RoaringBitmap select(
+            SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
         if (among != null && among.isEmpty()) {
             return new RoaringBitmap();
         }
@@ -156,8 +184,13 @@ final class SeriesCatalog {
                 : Optional.of(selectHeld(predicate, named, checkpoint));
     }
 
-    /** As {@link #select}, with those that are gone. */
-    RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
+    /** The same with those that are gone: deletes apply to them in files that are still read. */
+    public RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
+        return selectHeld(predicate, among, () -> {});
+    }
+
+    private RoaringBitmap selectHeld(
+            SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
         RoaringBitmap found = new RoaringBitmap();
         forEachSet(
                 Selection.searches(predicate),
@@ -178,7 +211,7 @@ final class SeriesCatalog {
     }
 
     /** The tags that some series of one measurement have. */
-    SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
+    public SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
         SortedSet<String> tags = new TreeSet<>();
         forEachSet(
                 false,
@@ -191,11 +224,12 @@ final class SeriesCatalog {
     }
 
     /** By measurement in a range: the tags that some series have. */
-    SortedMap<String, SortedSet<String>> tagKeys(RoaringBitmap some, MeasurementRange range) {
+    public SortedMap<String, SortedSet<String>> tagKeys(
+            RoaringBitmap some, MeasurementRange range) {
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
         RoaringBitmap wanted = some;
         if (!range.isAll()) {
-            SortedSet<String> names = measurements(some, new FirstNames(range, name -> true));
+            SortedSet<String> names = measurements(some, range);
             // Also one whose series go meanwhile: a shorter answer would say that none follows.
             names.forEach(name -> found.put(name, new TreeSet<>()));
             if (range.after() != null || names.size() == range.max()) {
@@ -225,7 +259,14 @@ final class SeriesCatalog {
     }
 
     /** The measurements of some series that are in a range. */
-    SortedSet<String> measurements(RoaringBitmap some, FirstNames first) {
+    public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
+        return measurements(some, range, name -> true);
+    }
+
+    /** The same among the names that pass a test; those far outside the range are not tested. */
+    public SortedSet<String> measurements(
+            RoaringBitmap some, MeasurementRange range, Predicate<String> wanted) {
+        FirstNames first = new FirstNames(range, wanted);
         forEachSubset(some, subset -> subset.forEachMeasurement(first.after(), first));
         return first.sorted();
     }
@@ -236,7 +277,7 @@ final class SeriesCatalog {
      * @param measurement that of all these series, if it is known
      * @param keys the tags asked for
      */
-    Page<TagValue> tagValues(
+    public Page<TagValue> tagValues(
             RoaringBitmap some,
             Optional<String> measurement,
             Set<String> keys,

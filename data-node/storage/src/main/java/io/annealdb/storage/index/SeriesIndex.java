@@ -1,10 +1,6 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.points.MeasurementRange;
-import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesPredicate;
-import io.annealdb.points.TagValue;
 import io.annealdb.points.keyed.KeyList;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.storage.EngineOptions;
@@ -15,7 +11,6 @@ import io.annealdb.storage.block.SeriesNumbering;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.metrics.StorageMetrics;
 import io.annealdb.storage.series.DamagedSeriesException;
-import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.SeriesFile;
 import java.io.Closeable;
@@ -24,12 +19,7 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
-import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -420,94 +410,14 @@ public final class SeriesIndex implements Closeable {
         return numbers.key(number);
     }
 
-    /** The keys of many numbers, in any order; given under no lock. */
-    public void forEachKey(RoaringBitmap some, ObjIntConsumer<SeriesKey> visitor) {
-        catalog.forEachKey(
-                some,
-                null,
-                (key, number) -> {
-                    visitor.accept(key, number);
-                    return true;
-                });
-    }
-
-    /**
-     * The same of those above a key, until no more are wanted.
-     *
-     * @param after null for all
-     */
-    public void forEachKey(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
-        catalog.forEachKey(some, after, visitor);
-    }
-
-    /** All series as they are, for whoever reads many in their order. */
-    public SeriesListing listing() {
-        return catalog.listing();
+    /** For questions about many series. */
+    public SeriesCatalog catalog() {
+        return catalog;
     }
 
     /** As many keys as can be had without a look at the disk, and without a lock. */
     public synchronized KeysInMemory keysInMemory() {
         return numbers.newest().keys();
-    }
-
-    /** Numbers of the series that match; a bitmap of the caller's own. */
-    public RoaringBitmap select(SeriesPredicate predicate) {
-        return catalog.select(predicate, null, () -> {});
-    }
-
-    /** The same of some series alone, as those of a shard: the cost goes with these. */
-    public RoaringBitmap select(SeriesPredicate predicate, RoaringBitmap among) {
-        return select(predicate, among, () -> {});
-    }
-
-    /**
-     * @param checkpoint run every few names that a regular expression is tried on; ends it by
-     *     throwing
-     */
-    public RoaringBitmap select(
-            SeriesPredicate predicate, RoaringBitmap among, Runnable checkpoint) {
-        return catalog.select(predicate, among, checkpoint);
-    }
-
-    /** The same with those that are gone: deletes apply to them in files that are still read. */
-    public RoaringBitmap selectHeld(SeriesPredicate predicate, RoaringBitmap among) {
-        return catalog.selectHeld(predicate, among, () -> {});
-    }
-
-    /** By measurement in a range: the tags that some series have. */
-    public SortedMap<String, SortedSet<String>> tagKeys(
-            RoaringBitmap some, MeasurementRange range) {
-        return catalog.tagKeys(some, range);
-    }
-
-    /** The same where all of them are of one measurement. */
-    public SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
-        return catalog.tagKeysOf(measurement, some);
-    }
-
-    /** The measurements of some series that are in a range. */
-    public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
-        return measurements(some, range, name -> true);
-    }
-
-    /** The same among the names that pass a test; those far outside the range are not tested. */
-    public SortedSet<String> measurements(
-            RoaringBitmap some, MeasurementRange range, Predicate<String> wanted) {
-        return catalog.measurements(some, new FirstNames(range, wanted));
-    }
-
-    /**
-     * The values that some series have.
-     *
-     * @param measurement that of all these series, if it is known
-     * @param keys the tags asked for
-     */
-    public Page<TagValue> tagValues(
-            RoaringBitmap some,
-            Optional<String> measurement,
-            Set<String> keys,
-            Page.Wanted<TagValue> wanted) {
-        return catalog.tagValues(some, measurement, keys, wanted);
     }
 
     public synchronized int size() {

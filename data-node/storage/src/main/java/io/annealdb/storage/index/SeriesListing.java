@@ -32,7 +32,7 @@ public final class SeriesListing implements Closeable {
         this.files = files;
     }
 
-    /** As {@link SeriesIndex#forEachKey}. */
+    /** As {@link SeriesCatalog#forEachKey}. */
     void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor) {
         // Files first: they are sorted, so whoever wants the first keys learns soon where these
         // end.

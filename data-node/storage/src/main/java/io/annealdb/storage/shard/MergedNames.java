@@ -57,7 +57,7 @@ public final class MergedNames extends IndexedNames {
             visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
         }
         // Selected last: opening a shard may add series to the index.
-        return index.select(predicate, visible, progress);
+        return index.catalog().select(predicate, visible, progress);
     }
 
     /** All visible series that match, and perhaps others. */

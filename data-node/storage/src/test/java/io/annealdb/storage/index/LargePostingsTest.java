@@ -60,11 +60,13 @@ class LargePostingsTest {
                                 .filter(number -> predicate.matches(keys.get(number)))
                                 .toArray();
 
-                assertThat(index.select(predicate, among).toArray())
+                assertThat(index.catalog().select(predicate, among).toArray())
                         .as("%s", predicate)
                         .isEqualTo(expected);
                 if (shard == 2) {
-                    assertThat(RoaringBitmap.and(index.select(predicate), among).toArray())
+                    assertThat(
+                                    RoaringBitmap.and(index.catalog().select(predicate), among)
+                                            .toArray())
                             .as("%s", predicate)
                             .isEqualTo(expected);
                 }
@@ -76,14 +78,17 @@ class LargePostingsTest {
     void tagValuesAreThoseOfTheSeriesWhetherTheirMeasurementIsNamedOrNot() {
         Random random = new Random(3);
         for (int statement = 0; statement < 40; statement++) {
-            RoaringBitmap some = index.select(measurement(3), someSeries(random));
+            RoaringBitmap some = index.catalog().select(measurement(3), someSeries(random));
             var expected =
                     some.stream()
                             .mapToObj(number -> new TagValue("m3", "node", "n" + number % 23))
                             .collect(Collectors.toSet());
 
             for (var named : List.of(Optional.of("m3"), Optional.<String>empty())) {
-                assertThat(index.tagValues(some, named, Set.of("node"), Page.Wanted.all()).names())
+                assertThat(
+                                index.catalog()
+                                        .tagValues(some, named, Set.of("node"), Page.Wanted.all())
+                                        .names())
                         .containsExactlyInAnyOrderElementsOf(expected);
             }
         }
@@ -92,24 +97,31 @@ class LargePostingsTest {
     @Test
     void tagKeysAreThoseOfTheSeries() {
         RoaringBitmap withoutEnv =
-                index.select(new SeriesPredicate.TagIs("env", ""), index.select(measurement(3)));
+                index.catalog()
+                        .select(
+                                new SeriesPredicate.TagIs("env", ""),
+                                index.catalog().select(measurement(3)));
         for (RoaringBitmap some :
                 List.of(withoutEnv.limit(3), withoutEnv.limit(3_000), withoutEnv)) {
-            assertThat(index.tagKeysOf("m3", some)).containsExactly("node", "pod");
+            assertThat(index.catalog().tagKeysOf("m3", some)).containsExactly("node", "pod");
             some.add(135_003);
-            assertThat(index.tagKeysOf("m3", some)).containsExactly("env", "node", "pod");
+            assertThat(index.catalog().tagKeysOf("m3", some)).containsExactly("env", "node", "pod");
         }
     }
 
     @Test
     void aFileWithoutThePodIsNotAskedForTheMeasurement() {
         SeriesPredicate pod = new SeriesPredicate.TagIs("pod", "p14999");
-        index.select(pod);
+        index.catalog().select(pod);
         index.postingsCache().clear();
         long reads = disk.reads();
 
         for (int number = 0; number < 10; number++) {
-            assertThat(index.select(new SeriesPredicate.All(List.of(measurement(number), pod))))
+            assertThat(
+                            index.catalog()
+                                    .select(
+                                            new SeriesPredicate.All(
+                                                    List.of(measurement(number), pod))))
                     .containsExactly(149_990 + number);
         }
         assertThat(disk.reads()).isEqualTo(reads);
@@ -121,7 +133,7 @@ class LargePostingsTest {
         for (int round = 0; round < 3; round++) {
             reads = disk.reads();
             for (int number = 0; number < 10; number++) {
-                assertThat(index.select(measurement(number)).getCardinality())
+                assertThat(index.catalog().select(measurement(number)).getCardinality())
                         .isEqualTo(SERIES / 10);
             }
         }
@@ -136,11 +148,14 @@ class LargePostingsTest {
                         .collect(Collectors.joining("|"));
         SeriesPredicate listed =
                 new SeriesPredicate.TagMatches("pod", TextPattern.compile("^(?:" + pods + ")\\z"));
-        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(0, 3_500))).hasSize(50);
-        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(3_500, 7_000))).hasSize(50);
+        assertThat(index.catalog().select(listed, RoaringBitmap.bitmapOfRange(0, 3_500)))
+                .hasSize(50);
+        assertThat(index.catalog().select(listed, RoaringBitmap.bitmapOfRange(3_500, 7_000)))
+                .hasSize(50);
         long reads = disk.reads();
 
-        assertThat(index.select(listed, RoaringBitmap.bitmapOfRange(7_000, 14_000))).hasSize(100);
+        assertThat(index.catalog().select(listed, RoaringBitmap.bitmapOfRange(7_000, 14_000)))
+                .hasSize(100);
         assertThat(disk.reads()).isEqualTo(reads);
     }
 

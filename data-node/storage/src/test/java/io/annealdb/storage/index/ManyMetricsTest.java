@@ -84,7 +84,7 @@ class ManyMetricsTest {
             expected.computeIfAbsent(key.measurement(), name -> new TreeSet<>())
                     .addAll(key.tags().keySet());
         }
-        assertThat(index.tagKeys(every(step), MeasurementRange.ALL)).isEqualTo(expected);
+        assertThat(index.catalog().tagKeys(every(step), MeasurementRange.ALL)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class ManyMetricsTest {
             add(SeriesKey.of("m2", Map.of("new", "n" + keys.size())));
             int[] matching =
                     every(step).stream().filter(number -> list.matches(keys.get(number))).toArray();
-            assertThat(index.select(list, every(step)).toArray()).isEqualTo(matching);
+            assertThat(index.catalog().select(list, every(step)).toArray()).isEqualTo(matching);
         }
     }
 
@@ -137,7 +137,10 @@ class ManyMetricsTest {
         Page<TagValue> page;
         do {
             TagValue after = values.isEmpty() ? null : values.get(values.size() - 1);
-            page = index.tagValues(some, Optional.empty(), tags, new Page.Wanted<>(after, 50_000));
+            page =
+                    index.catalog()
+                            .tagValues(
+                                    some, Optional.empty(), tags, new Page.Wanted<>(after, 50_000));
             values.addAll(page.names());
         } while (page.more());
         return values;

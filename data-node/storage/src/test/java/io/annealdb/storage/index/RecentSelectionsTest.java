@@ -34,7 +34,7 @@ class RecentSelectionsTest {
 
     private void askForManyShards(SeriesPredicate predicate) {
         for (int shard = 0; shard < 10; shard++) {
-            index.select(predicate, RoaringBitmap.bitmapOf(shard));
+            index.catalog().select(predicate, RoaringBitmap.bitmapOf(shard));
         }
     }
 
@@ -45,17 +45,19 @@ class RecentSelectionsTest {
 
     @Test
     void eachShardGetsItsOwnBitmap() {
-        index.select(host).clear();
-        index.select(host, ALL).clear();
-        assertThat(index.select(host, RoaringBitmap.bitmapOf(20, 21))).containsExactly(21);
-        assertThat(index.select(host)).containsExactly(1, 21);
+        index.catalog().select(host).clear();
+        index.catalog().select(host, ALL).clear();
+        assertThat(index.catalog().select(host, RoaringBitmap.bitmapOf(20, 21)))
+                .containsExactly(21);
+        assertThat(index.catalog().select(host)).containsExactly(1, 21);
     }
 
     @Test
     void aNewSeriesIsFound() {
         int added = index.idOf(key(41));
-        assertThat(index.select(host, RoaringBitmap.bitmapOf(1, added))).containsExactly(1, added);
-        assertThat(index.select(host)).containsExactly(1, 21, added);
+        assertThat(index.catalog().select(host, RoaringBitmap.bitmapOf(1, added)))
+                .containsExactly(1, added);
+        assertThat(index.catalog().select(host)).containsExactly(1, 21, added);
     }
 
     @Test
@@ -63,16 +65,16 @@ class RecentSelectionsTest {
         keepOnly(1);
         SeriesPredicate later = new SeriesPredicate.All(List.of(host));
         askForManyShards(later);
-        assertThat(index.select(host)).containsExactly(1);
+        assertThat(index.catalog().select(host)).containsExactly(1);
         index.idOf(key(21));
-        assertThat(index.select(later)).containsExactly(1, 21);
+        assertThat(index.catalog().select(later)).containsExactly(1, 21);
     }
 
     @Test
     void aSeriesThatHasLeftTheFilesIsNotFound() throws IOException {
         keepOnly(1);
         index.forgetGone(new RoaringBitmap());
-        assertThat(index.select(host)).containsExactly(1);
+        assertThat(index.catalog().select(host)).containsExactly(1);
     }
 
     @Test

@@ -300,7 +300,7 @@ class SeriesIndexTest {
         RoaringBitmap held = new RoaringBitmap();
         numbers.values().forEach(held::add);
         SeriesPredicate predicate = predicate(random, 2);
-        RoaringBitmap found = index.select(predicate);
+        RoaringBitmap found = index.catalog().select(predicate);
         found.and(held);
         RoaringBitmap matching = new RoaringBitmap();
         numbers.forEach(
@@ -330,18 +330,21 @@ class SeriesIndexTest {
                 measurements.add(key.measurement());
                 key.tags().forEach((t, v) -> values.add(new TagValue(key.measurement(), t, v)));
             }
-            assertThat(index.measurements(some, MeasurementRange.ALL)).isEqualTo(measurements);
-            assertThat(index.measurements(some, new MeasurementRange(null, 2)))
+            assertThat(index.catalog().measurements(some, MeasurementRange.ALL))
+                    .isEqualTo(measurements);
+            assertThat(index.catalog().measurements(some, new MeasurementRange(null, 2)))
                     .containsExactlyElementsOf(measurements.stream().limit(2).toList());
-            assertThat(index.tagKeys(some, MeasurementRange.ALL).keySet()).isEqualTo(measurements);
-            assertThat(index.tagKeys(some, MeasurementRange.ALL).values())
+            assertThat(index.catalog().tagKeys(some, MeasurementRange.ALL).keySet())
+                    .isEqualTo(measurements);
+            assertThat(index.catalog().tagKeys(some, MeasurementRange.ALL).values())
                     .allMatch(Set.of("dc", "host")::equals);
             for (String after : measurements) {
                 MeasurementRange next = new MeasurementRange(after, 1);
                 List<String> following =
                         measurements.tailSet(after).stream().skip(1).limit(1).toList();
-                assertThat(index.measurements(some, next)).containsExactlyElementsOf(following);
-                assertThat(index.tagKeys(some, next))
+                assertThat(index.catalog().measurements(some, next))
+                        .containsExactlyElementsOf(following);
+                assertThat(index.catalog().tagKeys(some, next))
                         .isEqualTo(Maps.toMap(following, name -> Set.of("dc", "host")));
             }
             List<TagValue> listed = new ArrayList<>();
@@ -349,16 +352,17 @@ class SeriesIndexTest {
             do {
                 TagValue last = listed.isEmpty() ? null : listed.get(listed.size() - 1);
                 page =
-                        index.tagValues(
-                                some,
-                                Optional.empty(),
-                                Set.of("host", "dc", "no"),
-                                new Page.Wanted<>(last, 3_000));
+                        index.catalog()
+                                .tagValues(
+                                        some,
+                                        Optional.empty(),
+                                        Set.of("host", "dc", "no"),
+                                        new Page.Wanted<>(last, 3_000));
                 listed.addAll(page.names());
             } while (page.more());
             assertThat(listed).containsExactlyElementsOf(values);
             SortedSet<SeriesKey> told = new TreeSet<>();
-            index.forEachKey(some, (key, number) -> assertThat(told.add(key)).isTrue());
+            index.catalog().forEachKey(some, (key, number) -> assertThat(told.add(key)).isTrue());
             assertThat(told).isEqualTo(keys);
         }
     }
@@ -372,14 +376,16 @@ class SeriesIndexTest {
         int untagged = index.idOf(SeriesKey.ofCanonical("m0"));
         RoaringBitmap some = RoaringBitmap.bitmapOf(7, 14, 3_001, untagged);
         assertThat(
-                        index.tagValues(some, Optional.empty(), Set.of("host"), Page.Wanted.all())
+                        index.catalog()
+                                .tagValues(
+                                        some, Optional.empty(), Set.of("host"), Page.Wanted.all())
                                 .names())
                 .containsExactly(
                         new TagValue("m0", "host", "h14"),
                         new TagValue("m0", "host", "h7"),
                         new TagValue("m5", "host", "h3001"));
         Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
-        assertThat(index.tagValues(some, Optional.empty(), Set.of("host"), second))
+        assertThat(index.catalog().tagValues(some, Optional.empty(), Set.of("host"), second))
                 .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
     }
 
@@ -504,10 +510,13 @@ class SeriesIndexTest {
                         .addAll(key.tags().keySet());
             }
         }
-        assertThat(index.tagKeys(some, MeasurementRange.ALL)).isEqualTo(tags);
+        assertThat(index.catalog().tagKeys(some, MeasurementRange.ALL)).isEqualTo(tags);
         Set<String> all = new TreeSet<>();
         tags.values().forEach(all::addAll);
-        assertThat(index.tagValues(some, Optional.empty(), all, Page.Wanted.all()).names())
+        assertThat(
+                        index.catalog()
+                                .tagValues(some, Optional.empty(), all, Page.Wanted.all())
+                                .names())
                 .hasSize(200 + 50)
                 .isSorted()
                 .contains(new TagValue("m1", "a b1", "x"))

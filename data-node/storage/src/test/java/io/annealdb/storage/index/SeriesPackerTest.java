@@ -93,7 +93,7 @@ class SeriesPackerTest {
         assertThat(again.size()).isEqualTo(203);
         assertThat(again.find(key(302))).isEqualTo(302);
         assertThat(again.find(key(303))).isEqualTo(-1);
-        assertThat(again.select(new SeriesPredicate.TagIs("odd", "1")).toArray())
+        assertThat(again.catalog().select(new SeriesPredicate.TagIs("odd", "1")).toArray())
                 .hasSize(102)
                 .endsWith(199, 301, 399);
     }
@@ -124,7 +124,8 @@ class SeriesPackerTest {
         SeriesIndex index = halfGone(10);
         index.close();
 
-        assertThat(catchThrowable(index::listing)).isInstanceOf(ClosedSeriesException.class);
+        assertThat(catchThrowable(index.catalog()::listing))
+                .isInstanceOf(ClosedSeriesException.class);
     }
 
     @Test

@@ -121,14 +121,15 @@ class ShardAmongManyTest {
         SeriesPredicate search = pod("7-");
         assertThatThrownBy(
                         () ->
-                                index.select(
-                                        search,
-                                        among,
-                                        () -> {
-                                            throw new CancellationException();
-                                        }))
+                                index.catalog()
+                                        .select(
+                                                search,
+                                                among,
+                                                () -> {
+                                                    throw new CancellationException();
+                                                }))
                 .isInstanceOf(CancellationException.class);
-        assertThat(index.select(search, among)).isEqualTo(matching(search, among));
+        assertThat(index.catalog().select(search, among)).isEqualTo(matching(search, among));
     }
 
     @ParameterizedTest
@@ -142,10 +143,16 @@ class ShardAmongManyTest {
                     addPods(2 * PODS);
                     assertThatCode(index::pack).doesNotThrowAnyException();
                 };
-        assertThat(index.select(search, newest, () -> CompletableFuture.runAsync(write).join()))
+        assertThat(
+                        index.catalog()
+                                .select(
+                                        search,
+                                        newest,
+                                        () -> CompletableFuture.runAsync(write).join()))
                 .isEqualTo(matching(search, newest));
         assertThat(keys).hasSizeGreaterThan(WEEKS * PODS);
-        assertThat(index.select(search, week(WEEKS))).isEqualTo(matching(search, week(WEEKS)));
+        assertThat(index.catalog().select(search, week(WEEKS)))
+                .isEqualTo(matching(search, week(WEEKS)));
     }
 
     @Test
@@ -157,7 +164,7 @@ class ShardAmongManyTest {
                                                 () -> index.idOf(SeriesKey.ofCanonical(name + "x")))
                                         .join()
                                 > 0;
-        assertThat(index.measurements(week(WEEKS - 1), MeasurementRange.ALL, afterAWrite))
+        assertThat(index.catalog().measurements(week(WEEKS - 1), MeasurementRange.ALL, afterAWrite))
                 .containsExactly("m0", "m1");
     }
 
@@ -176,12 +183,12 @@ class ShardAmongManyTest {
                         random.nextBoolean()
                                 ? someSeries()
                                 : week(random.nextInt(keys.size() / PODS));
-                assertThat(index.select(predicate, among))
+                assertThat(index.catalog().select(predicate, among))
                         .as("%s", predicate)
                         .isEqualTo(matching(predicate, among));
                 addPods(3);
             }
-            assertThat(index.select(predicate))
+            assertThat(index.catalog().select(predicate))
                     .as("%s", predicate)
                     .isEqualTo(matching(predicate, RoaringBitmap.bitmapOfRange(0, keys.size())));
         }
@@ -191,23 +198,23 @@ class ShardAmongManyTest {
     void aStatementSearchesTheNamesOnceAndKeepsNothingForTheNext() {
         SeriesPredicate statement = pod("7-");
         for (int week = 0; week < 10; week++) {
-            index.select(statement, week(week));
+            index.catalog().select(statement, week(week));
         }
-        assertThat(readsOf(() -> index.select(statement, week(20)))).isZero();
-        assertThat(readsOf(() -> index.select(pod("7-"), week(20)))).isPositive();
+        assertThat(readsOf(() -> index.catalog().select(statement, week(20)))).isZero();
+        assertThat(readsOf(() -> index.catalog().select(pod("7-"), week(20)))).isPositive();
     }
 
     @Test
     void aNarrowConditionIsLookedUpOnceForAllShards() {
         SeriesPredicate statement = new SeriesPredicate.TagIs("app", "app3");
         for (int week = 0; week < 5; week++) {
-            index.select(statement, week(week));
+            index.catalog().select(statement, week(week));
         }
         RoaringBitmap ofOtherFile = week(WEEKS - 4);
         assertThat(
                         readsOf(
                                 () ->
-                                        assertThat(index.select(statement, ofOtherFile))
+                                        assertThat(index.catalog().select(statement, ofOtherFile))
                                                 .isEqualTo(matching(statement, ofOtherFile))))
                 .isZero();
     }
@@ -220,10 +227,10 @@ class ShardAmongManyTest {
             RoaringBitmap some = someSeries();
             some.add(added - random.nextInt(3));
             String name = "m" + random.nextInt(2);
-            some = index.select(new SeriesPredicate.MeasurementIs(name), some);
+            some = index.catalog().select(new SeriesPredicate.MeasurementIs(name), some);
             Set<String> expected = new TreeSet<>();
             some.forEach((int number) -> expected.addAll(keys.get(number).tags().keySet()));
-            assertThat(index.tagKeysOf(name, some)).isEqualTo(expected);
+            assertThat(index.catalog().tagKeysOf(name, some)).isEqualTo(expected);
         }
     }
 
@@ -245,15 +252,23 @@ class ShardAmongManyTest {
         index.pack();
         for (int from = first; from < keys.size(); from += 50) {
             List<SeriesKey> read = new ArrayList<>();
-            index.forEachKey(
-                    RoaringBitmap.bitmapOfRange(from, from + 50), (key, number) -> read.add(key));
+            index.catalog()
+                    .forEachKey(
+                            RoaringBitmap.bitmapOfRange(from, from + 50),
+                            (key, number) -> read.add(key));
             assertThat(read).containsExactlyInAnyOrderElementsOf(keys.subList(from, from + 50));
         }
     }
 
     @Test
     void filesWithoutASeriesOfTheShardAreNotRead() {
-        assertThat(readsOf(() -> assertThat(index.select(pod("7-"), week(WEEKS - 1))).isNotEmpty()))
+        assertThat(
+                        readsOf(
+                                () ->
+                                        assertThat(
+                                                        index.catalog()
+                                                                .select(pod("7-"), week(WEEKS - 1)))
+                                                .isNotEmpty()))
                 .isZero();
     }
 
@@ -262,7 +277,7 @@ class ShardAmongManyTest {
         for (int round = 0; round < 60; round++) {
             RoaringBitmap some = someSeries();
             int[] expected = sorted(some.toArray());
-            try (SeriesListing listing = index.listing()) {
+            try (SeriesListing listing = index.catalog().listing()) {
                 OrderedSeries series = listing.inOrder(some);
                 assertThat(series.numbers()).isEqualTo(expected);
                 List<SeriesKey> walked = new ArrayList<>();
@@ -281,15 +296,21 @@ class ShardAmongManyTest {
     @Test
     void theKeysOfAWeekAreNotReadOneByOne() {
         List<SeriesKey> read = new ArrayList<>();
-        assertThat(readsOf(() -> index.forEachKey(week(3), (key, number) -> read.add(key))))
+        assertThat(
+                        readsOf(
+                                () ->
+                                        index.catalog()
+                                                .forEachKey(
+                                                        week(3), (key, number) -> read.add(key))))
                 .isLessThan(PODS / 4);
         assertThat(read).containsExactlyInAnyOrderElementsOf(keys.subList(3 * PODS, 4 * PODS));
     }
 
     @Test
     void partsHaveAboutAsManyOfTheSeriesThatAreWanted() {
-        RoaringBitmap some = index.select(new SeriesPredicate.MeasurementIs("m0"), week(3));
-        try (SeriesListing listing = index.listing()) {
+        RoaringBitmap some =
+                index.catalog().select(new SeriesPredicate.MeasurementIs("m0"), week(3));
+        try (SeriesListing listing = index.catalog().listing()) {
             OrderedSeries series = listing.inOrder(some);
             assertThat(series.parts(4))
                     .hasSize(4)
@@ -307,15 +328,15 @@ class ShardAmongManyTest {
     @Test
     void aDamagedPlaceIsNoticedAtTheFirstRead() throws IOException {
         damagePlaceOf(3 * PODS);
-        assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
+        assertThatThrownBy(() -> index.catalog().forEachKey(week(3), (key, number) -> {}))
                 .isInstanceOf(DamagedSeriesException.class);
     }
 
     @Test
     void aPlaceThatIsDamagedLaterIsNoticedToo() throws IOException {
-        index.forEachKey(week(3), (key, number) -> {});
+        index.catalog().forEachKey(week(3), (key, number) -> {});
         damagePlaceOf(3 * PODS);
-        assertThatThrownBy(() -> index.forEachKey(week(3), (key, number) -> {}))
+        assertThatThrownBy(() -> index.catalog().forEachKey(week(3), (key, number) -> {}))
                 .isInstanceOf(DamagedSeriesException.class);
     }
 

@@ -63,10 +63,12 @@ final class CellMembers {
         ItemHash hash = new ItemHash(geometry.key());
         Sorter byKey =
                 (series, buckets) ->
-                        index.forEachKey(
-                                series,
-                                (key, id) ->
-                                        buckets[GridGeometry.bucket(hash.series(key))].add(id));
+                        index.catalog()
+                                .forEachKey(
+                                        series,
+                                        (key, id) ->
+                                                buckets[GridGeometry.bucket(hash.series(key))].add(
+                                                        id));
         return new CellMembers(
                 surviving, geometry, SubcellSet.ALL, byKey, window -> emptyBuckets());
     }

@@ -31,14 +31,15 @@ final class CellReader {
         DigestGrid read = new DigestGrid();
         SurvivingSeries series = SurvivingSeries.of(snapshot, index, seriesIn(snapshot, cells));
         SeriesReader reader = new SeriesReader(series.snapshot());
-        index.forEachKey(
-                series.ids(),
-                (key, id) -> {
-                    SeriesHash hash = sum.hash().series(key);
-                    if (buckets.get(GridGeometry.bucket(hash))) {
-                        readWindows(reader, key, id, hash, cells, read);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        series.ids(),
+                        (key, id) -> {
+                            SeriesHash hash = sum.hash().series(key);
+                            if (buckets.get(GridGeometry.bucket(hash))) {
+                                readWindows(reader, key, id, hash, cells, read);
+                            }
+                        });
         return read;
     }
 

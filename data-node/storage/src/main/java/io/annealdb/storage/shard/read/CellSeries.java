@@ -67,15 +67,16 @@ final class CellSeries {
                 SeriesReader.Wanted.versions(
                         geometry.windowStart(window), geometry.windowLast(window));
         DigestGrid grid = new DigestGrid();
-        index.forEachKey(
-                members.of(window, bucket, SliceSet.ALL),
-                (key, id) -> {
-                    SeriesHash hash = sum.hash().series(key);
-                    reader.startAll(key, id, wanted);
-                    while (reader.next()) {
-                        sum.add(grid, hash, reader.rows());
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        members.of(window, bucket, SliceSet.ALL),
+                        (key, id) -> {
+                            SeriesHash hash = sum.hash().series(key);
+                            reader.startAll(key, id, wanted);
+                            while (reader.next()) {
+                                sum.add(grid, hash, reader.rows());
+                            }
+                        });
         return IntStream.range(0, SliceSet.SLICES)
                 .mapToObj(slice -> grid.cell(slice, bucket))
                 .toList();
@@ -141,30 +142,34 @@ final class CellSeries {
         GridSum sum = new GridSum(geometry);
         SeriesReader reader = readerOf(window);
         DigestGrid grid = new DigestGrid();
-        index.forEachKey(
-                some,
-                (key, id) -> {
-                    SeriesHash hash = sum.hash().series(key);
-                    int bucket = GridGeometry.bucket(hash);
-                    for (SliceSet.Span span : spans) {
-                        reader.startAll(
-                                key, id, SeriesReader.Wanted.versions(span.first(), span.last()));
-                        while (reader.next()) {
-                            sum.add(grid, hash, reader.rows());
-                        }
-                    }
-                    CellDigest cell = grid.cell(window, bucket);
-                    if (cell.values() > 0) {
-                        sums[bucket].add(id, hash.low(), cell);
-                        grid.set(window, bucket, CellDigest.EMPTY);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        some,
+                        (key, id) -> {
+                            SeriesHash hash = sum.hash().series(key);
+                            int bucket = GridGeometry.bucket(hash);
+                            for (SliceSet.Span span : spans) {
+                                reader.startAll(
+                                        key,
+                                        id,
+                                        SeriesReader.Wanted.versions(span.first(), span.last()));
+                                while (reader.next()) {
+                                    sum.add(grid, hash, reader.rows());
+                                }
+                            }
+                            CellDigest cell = grid.cell(window, bucket);
+                            if (cell.values() > 0) {
+                                sums[bucket].add(id, hash.low(), cell);
+                                grid.set(window, bucket, CellDigest.EMPTY);
+                            }
+                        });
         for (int bucket = from; bucket < to; bucket++) {
             ahead.put(
                     CellReader.cell(window, bucket),
                     sums[bucket].build(
                             (ids, visitor) ->
-                                    index.forEachKey(RoaringBitmap.bitmapOf(ids), visitor)));
+                                    index.catalog()
+                                            .forEachKey(RoaringBitmap.bitmapOf(ids), visitor)));
         }
     }
 }

@@ -39,7 +39,7 @@ public final class DeletedSeries {
         if (held.isEmpty()) {
             return held;
         }
-        RoaringBitmap named = index.selectHeld(delete.series(), held);
+        RoaringBitmap named = index.catalog().selectHeld(delete.series(), held);
         RoaringBitmap found = new RoaringBitmap();
         files.forEach(file -> found.or(file.idsBetween(named, delete.minTime(), delete.maxTime())));
         return found;

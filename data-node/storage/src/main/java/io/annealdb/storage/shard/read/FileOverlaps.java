@@ -47,23 +47,24 @@ record FileOverlaps(DigestGrid correction, BitSet dirty) {
         SharedSums shared = new SharedSums(snapshot, sum);
         DirtyCells dirty = new DirtyCells(geometry, index, sum.hash());
         TimeCollisions collisions = new TimeCollisions(snapshot);
-        index.forEachKey(
-                series,
-                (key, id) -> {
-                    RangeSet<Long> all = collisions.inFiles(id);
-                    boolean bySeries = few || deep && areBrief(all, geometry);
-                    for (Range<Long> times : all.asRanges()) {
-                        if (bySeries) {
-                            shared.mergeFiles(
-                                    key, id, times.lowerEndpoint(), times.upperEndpoint());
-                        } else {
-                            dirty.mark(
-                                    dirty.bucketOf(key),
-                                    times.lowerEndpoint(),
-                                    times.upperEndpoint());
-                        }
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        series,
+                        (key, id) -> {
+                            RangeSet<Long> all = collisions.inFiles(id);
+                            boolean bySeries = few || deep && areBrief(all, geometry);
+                            for (Range<Long> times : all.asRanges()) {
+                                if (bySeries) {
+                                    shared.mergeFiles(
+                                            key, id, times.lowerEndpoint(), times.upperEndpoint());
+                                } else {
+                                    dirty.mark(
+                                            dirty.bucketOf(key),
+                                            times.lowerEndpoint(),
+                                            times.upperEndpoint());
+                                }
+                            }
+                        });
         shared.correct(correction);
         return new FileOverlaps(correction, dirty.take());
     }

@@ -68,17 +68,18 @@ final class HiddenSums {
                 SurvivingSeries.of(Snapshot.ofFiles(snapshot.files(), earlier), index, series);
         RoaringBitmap left = SurvivingSeries.of(snapshot.withoutCaches(), index, shown.ids()).ids();
         SeriesReader reader = new SeriesReader(shown.snapshot());
-        index.forEachKey(
-                shown.ids(),
-                (key, id) -> {
-                    if (left.contains(id)) {
-                        for (SeriesReader.Wanted reach : reach(key)) {
-                            add(reader, new Candidate(key, id), List.of(), reach);
-                        }
-                    } else {
-                        addDropped(reader, key, id);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        shown.ids(),
+                        (key, id) -> {
+                            if (left.contains(id)) {
+                                for (SeriesReader.Wanted reach : reach(key)) {
+                                    add(reader, new Candidate(key, id), List.of(), reach);
+                                }
+                            } else {
+                                addDropped(reader, key, id);
+                            }
+                        });
     }
 
     /** Of a series that the new deletes leave nothing of. */

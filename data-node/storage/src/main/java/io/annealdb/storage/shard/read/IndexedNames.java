@@ -39,10 +39,11 @@ public abstract class IndexedNames implements NameSource {
                 && knowsVisibleCheaply()
                 && predicate instanceof SeriesPredicate.MeasurementMatches some) {
             // A later page: to select the series first would try all names again for each.
-            return index.measurements(
-                    visible(new SeriesPredicate.Every()), range, some.pattern()::find);
+            return index.catalog()
+                    .measurements(
+                            visible(new SeriesPredicate.Every()), range, some.pattern()::find);
         }
-        return index.measurements(visible(predicate), range);
+        return index.catalog().measurements(visible(predicate), range);
     }
 
     /** Whether asking for all visible series costs little more than asking for some. */
@@ -54,13 +55,14 @@ public abstract class IndexedNames implements NameSource {
     public Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted) {
         Page.Builder<SeriesKey> page =
                 new Page.Builder<>(wanted, keys -> KeySort.sorted(keys, SeriesKey::bytes));
-        index.forEachKey(
-                visible(predicate),
-                wanted.after(),
-                (key, id) -> {
-                    page.add(key);
-                    return !page.isLeftOut(key);
-                });
+        index.catalog()
+                .forEachKey(
+                        visible(predicate),
+                        wanted.after(),
+                        (key, id) -> {
+                            page.add(key);
+                            return !page.isLeftOut(key);
+                        });
         return page.build();
     }
 
@@ -70,7 +72,7 @@ public abstract class IndexedNames implements NameSource {
         if (alone) {
             return new SeriesSketch(found.getLongCardinality());
         }
-        try (SeriesListing all = index.listing()) {
+        try (SeriesListing all = index.catalog().listing()) {
             return all.sketch(found);
         }
     }
@@ -87,14 +89,15 @@ public abstract class IndexedNames implements NameSource {
         Set<String> named = predicate.onlyMeasurements(1).orElse(Set.of());
         if (named.size() == 1 && range.after() == null && !visible.isEmpty()) {
             String only = named.iterator().next();
-            return new TreeMap<>(Map.of(only, index.tagKeysOf(only, visible)));
+            return new TreeMap<>(Map.of(only, index.catalog().tagKeysOf(only, visible)));
         }
-        return index.tagKeys(visible, range);
+        return index.catalog().tagKeys(visible, range);
     }
 
     @Override
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
-        return index.tagValues(visible(predicate), predicate.onlyMeasurement(), keys, wanted);
+        return index.catalog()
+                .tagValues(visible(predicate), predicate.onlyMeasurement(), keys, wanted);
     }
 }

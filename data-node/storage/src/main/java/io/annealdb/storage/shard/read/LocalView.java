@@ -160,13 +160,14 @@ public final class LocalView extends IndexedNames implements ShardView {
                 doubtful.or(found);
             }
         }
-        index.forEachKey(
-                doubtful,
-                (key, id) -> {
-                    if (!visible(new Candidate(key, id))) {
-                        found.remove(id);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        doubtful,
+                        (key, id) -> {
+                            if (!visible(new Candidate(key, id))) {
+                                found.remove(id);
+                            }
+                        });
         return found;
     }
 

@@ -37,17 +37,19 @@ final class SeriesCounter {
     /** Those of some series that have a point, sorted by key. */
     List<SeriesCount> count(RoaringBitmap series) {
         List<SeriesCount> counts = new ArrayList<>();
-        index.forEachKey(
-                new SeriesInTime(snapshot, index, wanted.from(), wanted.to()).among(series.clone()),
-                (key, id) -> {
-                    points = 0;
-                    values = 0;
-                    reader.startAll(key, id, wanted);
-                    while (addNext()) {}
-                    if (points > 0) {
-                        counts.add(new SeriesCount(key, points, values, first, last));
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        new SeriesInTime(snapshot, index, wanted.from(), wanted.to())
+                                .among(series.clone()),
+                        (key, id) -> {
+                            points = 0;
+                            values = 0;
+                            reader.startAll(key, id, wanted);
+                            while (addNext()) {}
+                            if (points > 0) {
+                                counts.add(new SeriesCount(key, points, values, first, last));
+                            }
+                        });
         counts.sort(Comparator.comparing(SeriesCount::series));
         return counts;
     }

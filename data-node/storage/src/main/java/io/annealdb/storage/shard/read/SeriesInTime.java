@@ -35,7 +35,8 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         if (minTime > maxTime) {
             return found;
         }
-        RoaringBitmap doubtful = index.selectHeld(snapshot.kept().series(minTime, maxTime), series);
+        RoaringBitmap doubtful =
+                index.catalog().selectHeld(snapshot.kept().series(minTime, maxTime), series);
         series.andNot(doubtful);
         // The cheapest first: few series are left for the blocks of a file that the range cuts.
         List<BlockFile> cut = new ArrayList<>();
@@ -117,14 +118,15 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
         RoaringBitmap found = new RoaringBitmap();
         SeriesReader reader = new SeriesReader(snapshot);
         SeriesReader.Wanted wanted = new SeriesReader.Wanted(minTime, maxTime, true, false);
-        index.forEachKey(
-                SurvivingSeries.of(snapshot, index, series, minTime, maxTime).ids(),
-                (key, id) -> {
-                    reader.startAll(key, id, wanted);
-                    if (reader.next()) {
-                        found.add(id);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        SurvivingSeries.of(snapshot, index, series, minTime, maxTime).ids(),
+                        (key, id) -> {
+                            reader.startAll(key, id, wanted);
+                            if (reader.next()) {
+                                found.add(id);
+                            }
+                        });
         return found;
     }
 }

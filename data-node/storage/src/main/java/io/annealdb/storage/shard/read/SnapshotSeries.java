@@ -50,8 +50,8 @@ final class SnapshotSeries {
     RoaringBitmap select(SeriesPredicate predicate) {
         snapshot.loadIds();
         return !snapshot.hasCachedRows() || Selection.searches(predicate)
-                ? index.select(predicate, held(), snapshot.checkpoint())
-                : index.select(predicate);
+                ? index.catalog().select(predicate, held(), snapshot.checkpoint())
+                : index.catalog().select(predicate);
     }
 
     /** Of many series, those that may have a visible row in a range of time, both ends included. */
@@ -149,7 +149,7 @@ final class SnapshotSeries {
     /** Not older than what was selected before. */
     private KeySources keySources() {
         if (keySources == null) {
-            keySources = new KeySources(index.listing());
+            keySources = new KeySources(index.catalog().listing());
         }
         return keySources;
     }

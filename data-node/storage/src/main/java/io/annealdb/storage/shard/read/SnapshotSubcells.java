@@ -130,28 +130,29 @@ final class SnapshotSubcells {
         }
         SeriesReader caches = new SeriesReader(snapshot.withoutFiles());
         TimeCollisions collisions = new TimeCollisions(snapshot);
-        index.forEachKey(
-                shared,
-                (key, id) -> {
-                    SeriesHash hash = summer.hash(key);
-                    RangeSet<Long> times =
-                            overlapping.contains(id)
-                                    ? hiddenTimes(key, id, collisions)
-                                    : TreeRangeSet.create();
-                    if (!addCachedTimes(id, times, collisions)) {
-                        caches.startAll(key, id, ALL);
-                        summer.add(caches, hash, sums::add);
-                    }
-                    for (Range<Long> range : times.asRanges()) {
-                        SeriesReader.Wanted wanted = SeriesReader.Wanted.versions(range);
-                        for (SeriesReader file : files) {
-                            file.startAll(id, List.of(), wanted, List.of());
-                            summer.add(file, hash, sums::subtract);
-                        }
-                        merged.startAll(key, id, wanted);
-                        summer.add(merged, hash, sums::add);
-                    }
-                });
+        index.catalog()
+                .forEachKey(
+                        shared,
+                        (key, id) -> {
+                            SeriesHash hash = summer.hash(key);
+                            RangeSet<Long> times =
+                                    overlapping.contains(id)
+                                            ? hiddenTimes(key, id, collisions)
+                                            : TreeRangeSet.create();
+                            if (!addCachedTimes(id, times, collisions)) {
+                                caches.startAll(key, id, ALL);
+                                summer.add(caches, hash, sums::add);
+                            }
+                            for (Range<Long> range : times.asRanges()) {
+                                SeriesReader.Wanted wanted = SeriesReader.Wanted.versions(range);
+                                for (SeriesReader file : files) {
+                                    file.startAll(id, List.of(), wanted, List.of());
+                                    summer.add(file, hash, sums::subtract);
+                                }
+                                merged.startAll(key, id, wanted);
+                                summer.add(merged, hash, sums::add);
+                            }
+                        });
     }
 
     /** Where files may hold values of a series that do not show. */

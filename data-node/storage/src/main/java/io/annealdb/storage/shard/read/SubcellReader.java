@@ -135,7 +135,7 @@ public final class SubcellReader {
         SubcellSummer summer = new SubcellSummer(geometry);
         SeriesReader.Wanted everything =
                 SeriesReader.Wanted.versions(Long.MIN_VALUE, Long.MAX_VALUE);
-        try (SeriesListing all = services.index().listing()) {
+        try (SeriesListing all = services.index().catalog().listing()) {
             IntFunction<SeriesKey> keys = all.keysInOrder(blocks.ids());
             for (int place = 0; place < blocks.seriesCount(); place++) {
                 int id = blocks.idAt(place);

@@ -93,8 +93,9 @@ public record SurvivingSeries(RoaringBitmap ids, Snapshot snapshot) {
             List<Delete> deletes, RoaringBitmap among, SeriesIndex index) {
         return among.isEmpty()
                 ? new RoaringBitmap()
-                : index.selectHeld(
-                        new SeriesPredicate.Any(Each.map(deletes, Delete::series)), among);
+                : index.catalog()
+                        .selectHeld(
+                                new SeriesPredicate.Any(Each.map(deletes, Delete::series)), among);
     }
 
     /**

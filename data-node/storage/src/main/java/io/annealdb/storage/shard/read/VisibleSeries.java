@@ -78,8 +78,10 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     }
 
     private RoaringBitmap select(List<Delete> deletes, RoaringBitmap among) {
-        return index.selectHeld(
-                new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()), among);
+        return index.catalog()
+                .selectHeld(
+                        new SeriesPredicate.Any(deletes.stream().map(Delete::series).toList()),
+                        among);
     }
 
     /** Those of a file's series whose rows all lie there. */

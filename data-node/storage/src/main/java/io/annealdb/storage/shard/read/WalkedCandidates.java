@@ -75,7 +75,7 @@ final class WalkedCandidates implements Candidates {
     @Override
     public Set<String> measurements() {
         if (size >= SnapshotSeries.LISTED_MIN) {
-            return index.measurements(numbers, MeasurementRange.ALL);
+            return index.catalog().measurements(numbers, MeasurementRange.ALL);
         }
         Set<String> names = new HashSet<>();
         forEach(each -> names.add(each.key().measurement()));

@@ -101,6 +101,7 @@ final class FileMerge {
         }
         long[] balance = {0};
         services.index()
+                .catalog()
                 .forEachKey(
                         sample,
                         (key, id) -> {
@@ -129,7 +130,7 @@ final class FileMerge {
         RoaringBitmap ids = seriesToVisit();
         long heapBytes = MergeGroups.heapBytes(inputs.files(), services.options());
         services.owner().checkHeap(heapBytes);
-        try (SeriesListing all = services.index().listing()) {
+        try (SeriesListing all = services.index().catalog().listing()) {
             IntFunction<SeriesKey> keys = all.keysInOrder(ids);
             for (int id : all.inOrder(ids).numbers()) {
                 write(new Candidate(keys.apply(id), id));

@@ -250,6 +250,7 @@ class ManyShardGroupsTest {
     }
 
     @Test
+    @Tag("long")
     void groupsWithManySeriesInSomeShardsAreFetchedTogetherToo() {
         FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
         for (int row = 0; row < 60 * 20; row++) {

@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,14 +58,25 @@ class SubqueryRewritesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void generatedStatementsKeepTheirAnswers(boolean elsewhere) {
+        assertSameAnswers(elsewhere, 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void manyMoreKeepTheirAnswers(boolean elsewhere) {
+        assertSameAnswers(elsewhere, 500);
+    }
+
+    private void assertSameAnswers(boolean elsewhere, int count) {
         if (elsewhere) {
             cluster.keepingNames(1 << 20);
         }
         int withRows = 0;
-        for (int statement = 0; statement < 500; statement++) {
+        for (int statement = 0; statement < count; statement++) {
             withRows += assertSameAnswer(outer()).contains("|") ? 1 : 0;
         }
-        assertThat(withRows).isGreaterThan(250);
+        assertThat(withRows).isGreaterThan(count / 2);
         assertThat(cluster.allClosed()).isTrue();
     }
 

@@ -212,7 +212,18 @@ class CrashTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 15);
+        return LongStream.range(0, 4);
+    }
+
+    static LongStream moreSeeds() {
+        return LongStream.range(4, 15);
+    }
+
+    @ParameterizedTest
+    @MethodSource("moreSeeds")
+    @Tag("long")
+    void aWriteCutShortIsThereWhollyOrNotAtAllWithMoreSeeds(long seed) throws IOException {
+        aWriteCutShortIsThereWhollyOrNotAtAll(seed);
     }
 
     static LongStream campaignSeeds() {

@@ -286,9 +286,14 @@ public final class HeldShard implements Shard {
         return known.isPresent() ? known.get() : lookAndRest(LocalShard::seriesIds);
     }
 
-    /** The same, if all of them are visible and it need not be opened to say so. */
-    Optional<RoaringBitmap> visibleAtRest() {
-        return atRest().filter(resting -> !resting.deletes()).flatMap(Rest::series);
+    /** The same, if all of them are visible and nothing need be opened or read to say so. */
+    Optional<RoaringBitmap> knownVisible() {
+        LocalShard shard = open;
+        if (shard != null) {
+            return shard.knownVisible();
+        }
+        Rest resting = rest;
+        return resting.deletes() ? Optional.empty() : resting.series();
     }
 
     /** A view for its series, which keeps no shard open that could name them at rest. */

@@ -200,6 +200,24 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** The series of its only file, if that is all it has; shared, not to be changed. */
+    Optional<RoaringBitmap> knownVisible() {
+        state.lock().lock();
+        try {
+            List<ShardFile> files = state.files().files();
+            boolean known =
+                    !state.isClosed()
+                            && !state.hasUnflushedRows()
+                            && health() == ShardHealth.WHOLE
+                            && !hasDeletes()
+                            && files.size() == 1
+                            && files.get(0).file().knowsIds();
+            return known ? Optional.of(files.get(0).file().ids()) : Optional.empty();
+        } finally {
+            state.lock().unlock();
+        }
+    }
+
     @Override
     public LocalView view() throws IOException {
         state.watch().setAside();

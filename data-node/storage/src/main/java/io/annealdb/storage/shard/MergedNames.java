@@ -54,7 +54,7 @@ public final class MergedNames extends IndexedNames {
         RoaringBitmap visible = new RoaringBitmap();
         for (HeldShard shard : shards) {
             progress.run();
-            visible.or(shard.visibleAtRest().orElseGet(() -> visibleIn(shard, predicate)));
+            visible.or(shard.knownVisible().orElseGet(() -> visibleIn(shard, predicate)));
         }
         // Selected last: opening a shard may add series to the index.
         return index.catalog().select(predicate, visible, progress);

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -117,6 +118,11 @@ public final class BlockFile extends PinnedFile {
     /** Finds out where its blocks lie, unless another thread does: of many series it takes long. */
     public void loadUnlessBusy() {
         index.loadUnlessBusy();
+    }
+
+    /** The same, unless it has so many keys or blocks that this takes long. */
+    public void loadIfSmall() {
+        index.loadIfSmall();
     }
 
     Directory directory() {
@@ -391,6 +397,11 @@ public final class BlockFile extends PinnedFile {
     /** How many series have a block here. */
     public int seriesCount() {
         return index.series().seriesCount();
+    }
+
+    /** The same if it is known without reading. */
+    public OptionalInt knownSeriesCount() {
+        return index.knownSeriesCount();
     }
 
     /** Where a series stands among those of the file in the order of keys, from 0; -1 if not. */

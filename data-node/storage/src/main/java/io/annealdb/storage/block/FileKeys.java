@@ -1,6 +1,5 @@
 package io.annealdb.storage.block;
 
-import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.storage.series.KeyRange;
 import io.annealdb.storage.series.KeyWalk;
@@ -8,7 +7,6 @@ import io.annealdb.storage.series.SortedSeries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -16,24 +14,16 @@ import org.roaringbitmap.RoaringBitmap;
  * footer is read when the first walk begins. For any thread, while the file is pinned.
  */
 public final class FileKeys {
-    /** Of unpacked keys: more would take too much of the {@link SectionCache}. */
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 64;
-
     private final BlockFile file;
-    private final IntFunction<SeriesKey> keyOf;
     private KeyPages pages; // null until they are needed
 
-    /**
-     * @param keyOf asked for the series of a page that was evicted
-     */
-    public FileKeys(BlockFile file, IntFunction<SeriesKey> keyOf) {
+    public FileKeys(BlockFile file) {
         this.file = file;
-        this.keyOf = keyOf;
     }
 
-    /** Whether the heap has room for the keys of a file. */
-    public static boolean fit(BlockFile file) {
-        return file.rawBytes(Sections.SERIES) <= BYTES_MAX;
+    /** What the keys of a file take once they are read, about. */
+    public static int heapBytes(BlockFile file) {
+        return file.rawBytes(Sections.SERIES);
     }
 
     /**
@@ -43,18 +33,16 @@ public final class FileKeys {
         return new Subset(some);
     }
 
-    private synchronized KeyPages pages() {
-        if (pages == null) {
-            pages = file.read(Sections.SERIES, keys -> new KeyPages(keys, SectionCache.OF_PROCESS));
-        }
-        return pages;
+    /** Lets go of the keys; a walk that begins later reads them again. */
+    public synchronized void release() {
+        pages = null;
     }
 
-    /** Gives back the heap of the keys. */
-    public synchronized void evict() {
-        if (pages != null) {
-            pages.evict();
+    private synchronized KeyPages pages() {
+        if (pages == null) {
+            pages = file.read(Sections.SERIES, KeyPages::new);
         }
+        return pages;
     }
 
     private final class Subset implements SortedSeries {
@@ -99,7 +87,7 @@ public final class FileKeys {
         private final int firstPage;
         private final int lastPage;
         private int page;
-        private ByteReader entries; // null if the page was evicted
+        private ByteReader entries; // null before the first page
         private int place;
         private int pageEnd;
         private byte[] key = new byte[128];
@@ -132,14 +120,8 @@ public final class FileKeys {
         private boolean step() {
             while (place < pageEnd || enterNext()) {
                 number = file.idAt(place++);
-                if (entries != null) {
-                    readKey();
-                }
+                readKey();
                 if (wanted.has(number)) {
-                    if (entries == null) {
-                        key = keyOf.apply(number).bytes().clone();
-                        length = key.length;
-                    }
                     return true;
                 }
             }
@@ -151,7 +133,7 @@ public final class FileKeys {
                 return false;
             }
             byte[] bytes = all.entries(++page);
-            entries = bytes == null ? null : new ByteReader(bytes, 0, bytes.length);
+            entries = new ByteReader(bytes, 0, bytes.length);
             place = all.firstPlace(page);
             pageEnd = all.firstPlace(page + 1);
             return true;

@@ -1,15 +1,13 @@
 package io.annealdb.storage.block;
 
 import io.annealdb.points.codec.ByteWriter;
-import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * The keys of a block file, unpacked for a scan and cut into pages, so that each of its parts can
- * begin anywhere. The pages are in the {@link SectionCache}: a statement that has the scans of a
- * year open holds a page for each, and no more. For any thread.
+ * begin anywhere. Immutable.
  *
  * <pre>
  *   entry  bytes shared with the key before, 0 in a page's first │ further bytes │ these
@@ -18,18 +16,16 @@ import java.util.List;
 final class KeyPages {
     private static final int PAGE_BYTES = 8 << 10;
 
-    /** The first key stays in the heap, so it is a small part of its page. */
+    /** The first key is held whole, and is to be a small part of its page. */
     private static final int PAGE_KEYS_MIN = 64;
 
-    private record Page(byte[] firstKey, int firstPlace, Reference<byte[]> entries) {}
+    private record Page(byte[] firstKey, int firstPlace, byte[] entries) {}
 
-    private final SectionCache cache;
     private final List<Page> pages = new ArrayList<>();
     private final int count;
 
     /** Reads all keys. */
-    KeyPages(Sections.Packed section, SectionCache cache) {
-        this.cache = cache;
+    KeyPages(Sections.Packed section) {
         SeriesCursor series = new SeriesCursor(section);
         this.count = series.left();
         ByteWriter entries = new ByteWriter(2 * PAGE_BYTES);
@@ -42,8 +38,7 @@ final class KeyPages {
             series.writeKey(entries, place == firstPlace);
             boolean full = entries.size() >= PAGE_BYTES && place + 1 - firstPlace >= PAGE_KEYS_MIN;
             if (full || place + 1 == count) {
-                byte[] bytes = entries.toBytes();
-                pages.add(new Page(firstKey, firstPlace, cache.add(bytes, bytes.length)));
+                pages.add(new Page(firstKey, firstPlace, entries.toBytes()));
                 entries.clear();
                 firstPlace = place + 1;
             }
@@ -78,12 +73,7 @@ final class KeyPages {
         return low;
     }
 
-    /** Null if the page was evicted. */
     byte[] entries(int page) {
-        return pages.get(page).entries.get();
-    }
-
-    void evict() {
-        pages.forEach(page -> cache.remove(page.entries));
+        return pages.get(page).entries;
     }
 }

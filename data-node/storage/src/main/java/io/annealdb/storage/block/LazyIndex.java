@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -62,11 +63,12 @@ final class LazyIndex implements Closeable {
      * @param atOnce whether both tables are read from the footer here, however large they are
      */
     void open(SeriesNumbering numbers, boolean atOnce) throws IOException {
-        int keyBytes = file.rawBytes(Sections.SERIES);
         seriesCount =
-                keyBytes > KEYS_BYTES_MAX
-                        ? Math.max(FEW_SERIES_MAX + 1, keyBytes / USUAL_KEY_BYTES)
-                        : SeriesCursor.count(file.section(Sections.SERIES));
+                isCounted()
+                        ? SeriesCursor.count(file.section(Sections.SERIES))
+                        : Math.max(
+                                FEW_SERIES_MAX + 1,
+                                file.rawBytes(Sections.SERIES) / USUAL_KEY_BYTES);
         unindexed = hasManySeries() && (atOnce || !PageFile.exists(file, SeriesTable.FILE));
         if (atOnce || !hasManySeries() && !hasManyBlocks()) {
             blocks = buildBlocks();
@@ -114,6 +116,24 @@ final class LazyIndex implements Closeable {
 
     boolean knowsIds() {
         return isLoaded() || assumedIds != null;
+    }
+
+    /** Empty if it would take the loading of very many keys. */
+    OptionalInt knownSeriesCount() {
+        if (isLoaded()) {
+            return OptionalInt.of(series.seriesCount());
+        }
+        return isCounted() ? OptionalInt.of(seriesCount) : OptionalInt.empty();
+    }
+
+    private boolean isCounted() {
+        return file.rawBytes(Sections.SERIES) <= KEYS_BYTES_MAX;
+    }
+
+    void loadIfSmall() {
+        if (isCounted() && !hasManyBlocks()) {
+            series();
+        }
     }
 
     long heapBytes() {
@@ -244,7 +264,8 @@ final class LazyIndex implements Closeable {
         }
         giveUpWriting();
         long meaning = numbers.store(ids);
-        if (meaning != 0) {
+        // Asked last: the shard may have been dropped meanwhile.
+        if (meaning != 0 && file.observer().allowsSideFile(0)) {
             series.writeBeside(file, meaning);
             Optional<PageFile> pages = openBeside(SeriesTable.FILE);
             if (pages.isPresent()) {

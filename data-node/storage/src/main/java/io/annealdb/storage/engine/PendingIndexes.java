@@ -1,15 +1,17 @@
 package io.annealdb.storage.engine;
 
-import io.annealdb.storage.FirstFailure;
 import io.annealdb.storage.block.PendingIndex;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.HeldShard;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -27,7 +29,9 @@ final class PendingIndexes {
     private final Collection<HeldShard> shards;
     private final long waitingSeriesMax;
     private final Executor sideFiles;
-    private final Cooldown afterFailure;
+    private final InstantSource clock;
+    private final Cooldown packFailure;
+    private final Map<HeldShard, Cooldown> unopenable = new ConcurrentHashMap<>();
     private final AtomicBoolean planned = new AtomicBoolean();
     private volatile boolean stopped;
 
@@ -44,69 +48,66 @@ final class PendingIndexes {
         this.waitingSeriesMax = waitingSeriesMax;
         this.shards = shards;
         this.sideFiles = sideFiles;
-        this.afterFailure = new Cooldown(clock, RETRY_DELAY);
+        this.clock = clock;
+        this.packFailure = new Cooldown(clock, RETRY_DELAY);
     }
 
-    /** To be called now and then. */
+    /** To be called now and then, by one thread. */
     void look() {
-        if (planned.get() || !afterFailure.isOver()) {
+        if (planned.get()) {
             return;
         }
-        Map<SeriesIndex, PendingIndex> byDatabase = new LinkedHashMap<>();
+        unopenable.values().removeIf(Cooldown::isOver);
+        List<HeldShard> due = new ArrayList<>();
+        Map<SeriesIndex, Long> waiting = new LinkedHashMap<>();
         for (HeldShard shard : shards) {
             PendingIndex pending = shard.pendingIndex();
-            if (pending.series() > 0) {
-                byDatabase.merge(shard.index(), pending, PendingIndex::plus);
+            if (pending.series() == 0 || unopenable.containsKey(shard)) {
+                continue;
+            }
+            if (pending.isDue(shard.index().storedEnd())) {
+                due.add(shard);
+            } else {
+                waiting.merge(shard.index(), pending.series(), Long::sum);
             }
         }
-        byDatabase
-                .entrySet()
-                .removeIf(
-                        each -> !isDue(each.getValue(), each.getKey()) && !isMany(each.getValue()));
-        if (!byDatabase.isEmpty() && planned.compareAndSet(false, true)) {
-            sideFiles.execute(() -> writeAll(byDatabase));
+        waiting.values().removeIf(series -> series <= waitingSeriesMax || !packFailure.isOver());
+        if (!due.isEmpty() || !waiting.isEmpty()) {
+            planned.set(true);
+            sideFiles.execute(() -> work(waiting.keySet(), due));
         }
     }
 
-    private static boolean isDue(PendingIndex pending, SeriesIndex index) {
-        return pending.isDue(index.storedEnd());
-    }
-
-    private boolean isMany(PendingIndex pending) {
-        return pending.series() > waitingSeriesMax;
-    }
-
-    /** Those that are due come first: the next look counts what is left. */
-    private void writeAll(Map<SeriesIndex, PendingIndex> byDatabase) {
+    private void work(Collection<SeriesIndex> toPack, List<HeldShard> due) {
         try {
-            byDatabase.forEach(
-                    (index, pending) -> {
-                        if (!isDue(pending, index)) {
-                            attempt("The newest series of a database", index::pack);
-                        }
-                    });
-            for (HeldShard shard : shards) {
-                if (isDue(shard.pendingIndex(), shard.index())) {
-                    attempt("The indexes of " + shard, shard::writeIndexes);
-                }
-            }
+            toPack.forEach(this::pack);
+            due.forEach(this::write);
         } finally {
             planned.set(false);
         }
     }
 
-    private void attempt(String what, FirstFailure.Step write) {
+    private void pack(SeriesIndex index) {
         try {
-            if (!stopped) {
-                write.run();
-            }
+            index.pack();
         } catch (IOException | RuntimeException e) {
-            afterFailure.begin();
-            LOG.info("{} are written later: {}", what, e.getMessage());
+            packFailure.begin();
+            LOG.info("The newest series of a database stay in memory: {}", e.getMessage());
         }
     }
 
-    /** Begins nothing further. */
+    private void write(HeldShard shard) {
+        try {
+            if (!stopped) {
+                shard.writeIndexes();
+            }
+        } catch (IOException | RuntimeException e) {
+            unopenable.put(shard, new Cooldown(clock, RETRY_DELAY).begin());
+            LOG.info("The files of {} are indexed later: {}", shard, e.getMessage());
+        }
+    }
+
+    /** Opens no further shard. */
     void stop() {
         stopped = true;
     }

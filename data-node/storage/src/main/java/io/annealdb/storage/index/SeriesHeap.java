@@ -1,8 +1,10 @@
 package io.annealdb.storage.index;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.storage.series.PostingsCache;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -19,6 +21,11 @@ public final class SeriesHeap {
     /** Of the whole heap, beside the limit. */
     private static final int POSTINGS_SHARE = 64;
 
+    /** The same for the keys that scans have unpacked from block files. */
+    private static final int SCAN_KEYS_SHARE = 32;
+
+    private final Semaphore scanKeyBytes =
+            new Semaphore(Ints.saturatedCast(Runtime.getRuntime().maxMemory() / SCAN_KEYS_SHARE));
     private final PostingsCache postings =
             new PostingsCache(Runtime.getRuntime().maxMemory() / POSTINGS_SHARE);
     private final long bytesMax;
@@ -49,6 +56,10 @@ public final class SeriesHeap {
 
     public PostingsCache postings() {
         return postings;
+    }
+
+    Semaphore scanKeyBytes() {
+        return scanKeyBytes;
     }
 
     void add(long more) {

@@ -19,6 +19,7 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
 import org.slf4j.Logger;
@@ -249,6 +250,11 @@ public final class SeriesIndex implements Closeable {
 
     PostingsCache postingsCache() {
         return heap.postings();
+    }
+
+    /** The heap that all scans of the node have left for keys of block files; none waits for it. */
+    public Semaphore scanKeyBytes() {
+        return heap.scanKeyBytes();
     }
 
     private void countHeap() {

@@ -157,6 +157,14 @@ public final class HeldShard implements Shard {
         return found;
     }
 
+    private void workAndRest(Work work) throws IOException {
+        lookAndRest(
+                shard -> {
+                    work.on(shard);
+                    return shard;
+                });
+    }
+
     void work(Work work) throws IOException {
         LocalShard shard = enter(true);
         try {
@@ -207,7 +215,7 @@ public final class HeldShard implements Shard {
     public synchronized void check() throws IOException {
         if (unchecked && !gone) {
             unchecked = false;
-            lookAndRest(shard -> shard);
+            workAndRest(LocalShard::loadSmallFiles);
         }
     }
 
@@ -340,11 +348,7 @@ public final class HeldShard implements Shard {
 
     /** Writes those that are due; on the executor of side files. */
     public void writeIndexes() throws IOException {
-        lookAndRest(
-                shard -> {
-                    shard.writeIndexes();
-                    return shard;
-                });
+        workAndRest(LocalShard::writeIndexes);
     }
 
     /** A merge that has failed may be planned again; opens nothing. */

@@ -375,6 +375,13 @@ public final class LocalShard implements Shard {
         }
     }
 
+    /** Reads which series its small files have, which it goes on knowing when it rests. */
+    void loadSmallFiles() {
+        try (Snapshot now = state.snapshot()) {
+            now.files().forEach(file -> file.file().loadIfSmall());
+        }
+    }
+
     /** Of all its files. */
     PendingIndex pendingIndex() {
         PendingIndex all = PendingIndex.NONE;

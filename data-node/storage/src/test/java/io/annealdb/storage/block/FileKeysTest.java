@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import org.roaringbitmap.RoaringBitmap;
 
 class FileKeysTest {
@@ -43,26 +42,15 @@ class FileKeysTest {
                 fixture.disk, fixture.blockFiles().get(0), BlockFile.Observer.NONE, keys::indexOf);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anyRangeHasTheWantedSeriesAlsoAfterAnEviction(boolean evicted) throws IOException {
-        List<Integer> asked = new ArrayList<>();
-        FileKeys file =
-                new FileKeys(
-                        written(),
-                        number -> {
-                            asked.add(number);
-                            return keys.get(number);
-                        });
+    @Test
+    void anyRangeHasTheWantedSeries() throws IOException {
+        FileKeys file = new FileKeys(written());
         SortedSeries even =
                 file.of(
                         RoaringBitmap.bitmapOf(
                                 IntStream.range(0, SERIES).filter(at -> at % 2 == 0).toArray()));
         List<byte[]> cuts = even.cuts(3);
         assertThat(cuts).hasSize(3);
-        if (evicted) {
-            file.evict();
-        }
         List<Integer> edges = new ArrayList<>(List.of(0, SERIES - 1));
         cuts.forEach(cut -> edges.add(keys.indexOf(SeriesKey.ofCanonical(cut, 0, cut.length))));
         new Random(1).ints(5, 0, SERIES).forEach(edges::add);
@@ -79,6 +67,5 @@ class FileKeysTest {
                 assertThat(walk.next()).isFalse();
             }
         }
-        assertThat(asked.isEmpty()).isNotEqualTo(evicted);
     }
 }

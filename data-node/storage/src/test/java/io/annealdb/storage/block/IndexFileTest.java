@@ -61,6 +61,11 @@ class IndexFileTest {
                 public void unindexed(BlockFile file) {
                     unindexed++;
                 }
+
+                @Override
+                public boolean allowsSideFile(long bytes) {
+                    return true;
+                }
             };
 
     /** Numbers that mean the same as long as their meaning is asked for with the same number. */

@@ -107,7 +107,7 @@ class PendingIndexesTest {
     }
 
     @Test
-    void afterACrashNoKeyIsLookedUp() throws IOException {
+    void afterAStartNoKeyIsLookedUp() throws IOException {
         writeThreeGenerations();
         look();
         engine.close();
@@ -134,6 +134,7 @@ class PendingIndexesTest {
         assertThat(disk.files()).noneMatch(path -> path.endsWith(".series"));
 
         writeAndClose(weeks + 1, 0);
+        look();
         look();
 
         assertThat(indexes()).isEqualTo(weeks + 1);
@@ -169,6 +170,37 @@ class PendingIndexesTest {
         for (int week = 1; week <= 3; week++) {
             assertHolds(week, week);
         }
+    }
+
+    @Test
+    void aShardThatCannotBeOpenedHoldsUpNoOther() throws IOException {
+        writeThreeGenerations();
+        shard(1).close();
+        look();
+        assertThat(indexes()).isEqualTo(2);
+
+        for (int week = 4; week <= 6; week++) {
+            writeAndClose(week, week);
+        }
+        look();
+
+        assertThat(indexes()).isEqualTo(5);
+    }
+
+    @Test
+    void aShardThatWasCheckedAfterAStartNamesItsSeriesWithoutOpening() throws IOException {
+        for (int week = 1; week <= HeldShards.OPENED_AT_START + 1; week++) {
+            writeAndClose(week, week);
+        }
+        look();
+        engine.close();
+        start();
+        assertThat(shard(1).isUnchecked()).isTrue();
+        look();
+        long reads = disk.reads();
+
+        assertThat(shard(1).seriesIds().getCardinality()).isEqualTo(PODS);
+        assertThat(disk.reads()).isEqualTo(reads);
     }
 
     @Test

@@ -33,6 +33,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node exits when its heap is full, so files that need too much of it are not merged. */
 class MergeGroupsTest {
@@ -261,9 +263,11 @@ class MergeGroupsTest {
         fixture.shard.flush();
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("long")
-    void aLargeFileIsRewrittenForLatePointsOfManySeriesButNotOfFew() throws IOException {
+    void aLargeFileIsRewrittenForLatePointsOfManySeriesButNotOfFew(boolean unread)
+            throws IOException {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(64L << 20).build());
         storeText(fixture, 1_000, 5, 12_000);
         String large = fixture.blockFiles().get(0);
@@ -276,7 +280,11 @@ class MergeGroupsTest {
         assertThat(TestEngine.opened(fixture.shard).upkeep().mergeCold()).isFalse();
 
         storeText(fixture, 300, 4, 10);
-        fixture.shard.root(); // as a repair does
+        if (unread) {
+            fixture.restart();
+        } else {
+            fixture.shard.root(); // as a repair does
+        }
         fixture.shard.compactFully();
         assertThat(fixture.blockFiles()).hasSize(1).doesNotContain(large);
     }

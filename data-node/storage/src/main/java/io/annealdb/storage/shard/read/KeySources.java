@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -27,9 +28,15 @@ final class KeySources {
     private static final int CHUNK_COST = 8;
 
     private final SeriesListing listing;
+    private final Semaphore heapLeft;
     private final Map<BlockFile, FileKeys> read = new ConcurrentHashMap<>();
 
-    KeySources(SeriesListing listing) {
+    /**
+     * @param heapLeft for keys of block files, in bytes; without room they are read from series
+     *     files
+     */
+    KeySources(SeriesListing listing, Semaphore heapLeft) {
+        this.heapLeft = heapLeft;
         this.listing = listing;
     }
 
@@ -54,9 +61,9 @@ final class KeySources {
             long keys = file.ids().getLongCardinality();
             // No series costs more than a chunk.
             long worth = Math.min(keysMax, CHUNK_COST * here.getLongCardinality());
-            if (keys <= worth && FileKeys.fit(file)) {
+            if (keys <= worth && reserve(file)) {
                 keysMax -= keys;
-                sources.add(keysOf(file).of(here));
+                sources.add(read.get(file).of(here));
                 left.andNot(here);
             }
         }
@@ -73,12 +80,20 @@ final class KeySources {
                 .toList();
     }
 
-    private FileKeys keysOf(BlockFile file) {
-        return read.computeIfAbsent(file, first -> new FileKeys(file, listing::key));
+    private boolean reserve(BlockFile file) {
+        if (!read.containsKey(file) && heapLeft.tryAcquire(FileKeys.heapBytes(file))) {
+            read.put(file, new FileKeys(file));
+        }
+        return read.containsKey(file);
     }
 
     void close() {
-        read.values().forEach(FileKeys::evict);
+        read.forEach(
+                (file, keys) -> {
+                    keys.release();
+                    heapLeft.release(FileKeys.heapBytes(file));
+                });
+        read.clear();
         listing.close();
     }
 }

@@ -149,7 +149,7 @@ final class SnapshotSeries {
     /** Not older than what was selected before. */
     private KeySources keySources() {
         if (keySources == null) {
-            keySources = new KeySources(index.catalog().listing());
+            keySources = new KeySources(index.catalog().listing(), index.scanKeyBytes());
         }
         return keySources;
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -62,13 +63,23 @@ final class MergeGroups {
         return file.file().bytes();
     }
 
-    /** Files that nobody has read are not loaded for that: their overlaps have cost nothing. */
+    /** No file is loaded for that: the overlaps of one that nobody has read have cost nothing. */
     private static boolean haveFewSeries(List<BlockFile> others, BlockFile large) {
-        if (!large.isLoaded()) {
+        OptionalInt ofLarge = large.knownSeriesCount();
+        if (ofLarge.isEmpty()) {
             return true;
         }
-        RoaringBitmap series = RoaringBitmap.or(others.stream().map(BlockFile::ids).iterator());
-        return series.getCardinality() <= Math.max(1, large.seriesCount() / SERIES_PART);
+        RoaringBitmap known = new RoaringBitmap();
+        int atLeast = 0;
+        for (BlockFile other : others) {
+            if (other.knowsIds()) {
+                known.or(other.ids());
+            } else {
+                atLeast = Math.max(atLeast, other.knownSeriesCount().orElse(Integer.MAX_VALUE));
+            }
+        }
+        return Math.max(atLeast, known.getCardinality())
+                <= Math.max(1, ofLarge.getAsInt() / SERIES_PART);
     }
 
     /** Whether the heap has room for a merge of these, and one file for their footers. */

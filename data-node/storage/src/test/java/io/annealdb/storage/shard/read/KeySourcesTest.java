@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,25 @@ class KeySourcesTest {
             assertThat(seriesOf(view.parts(scan(new SeriesPredicate.Every()), 4)))
                     .isEqualTo(all.stream().sorted().toList());
         }
+    }
+
+    @Test
+    void keysTakeHeapUntilTheViewIsClosedAndScansGoOnWithoutAny() throws IOException {
+        List<SeriesKey> all = keys(3, pod -> true).stream().sorted().toList();
+        store(all, 5);
+        shard.flush();
+        Semaphore heap = ((HeldShard) shard).index().scanKeyBytes();
+        int free = heap.availablePermits();
+        try (ShardView view = shard.view()) {
+            view.parts(scan(new SeriesPredicate.Every()), 4);
+            assertThat(heap.availablePermits()).isLessThan(free);
+        }
+        assertThat(heap.drainPermits()).isEqualTo(free);
+
+        try (ShardView view = shard.view()) {
+            assertThat(seriesOf(view.parts(scan(new SeriesPredicate.Every()), 4))).isEqualTo(all);
+        }
+        assertThat(heap.availablePermits()).isZero();
     }
 
     @Test

@@ -26,6 +26,11 @@ final class PendingIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(PendingIndexes.class);
     private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
+    /**
+     * Narrow queries are faster while all series of a database are in the heap: it waits longer.
+     */
+    static final int ALL_IN_HEAP_FACTOR = 5;
+
     private final Collection<HeldShard> shards;
     private final long waitingSeriesMax;
     private final Executor sideFiles;
@@ -71,11 +76,16 @@ final class PendingIndexes {
                 waiting.merge(shard.index(), pending.series(), Long::sum);
             }
         }
-        waiting.values().removeIf(series -> series <= waitingSeriesMax || !packFailure.isOver());
+        waiting.entrySet().removeIf(each -> !isWorthAPack(each.getKey(), each.getValue()));
         if (!due.isEmpty() || !waiting.isEmpty()) {
             planned.set(true);
             sideFiles.execute(() -> work(waiting.keySet(), due));
         }
+    }
+
+    private boolean isWorthAPack(SeriesIndex index, long waitingSeries) {
+        int factor = index.storedEnd() == 0 ? ALL_IN_HEAP_FACTOR : 1;
+        return waitingSeries > factor * waitingSeriesMax && packFailure.isOver();
     }
 
     private void work(Collection<SeriesIndex> toPack, List<HeldShard> due) {

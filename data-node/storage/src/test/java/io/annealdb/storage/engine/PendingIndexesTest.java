@@ -126,7 +126,7 @@ class PendingIndexesTest {
 
     @Test
     void theSameSeriesInManyShardsLeaveTheHeapForIt() throws IOException {
-        int weeks = 2 * NEWEST_MAX / PODS;
+        int weeks = PendingIndexes.ALL_IN_HEAP_FACTOR * 2 * NEWEST_MAX / PODS;
         for (int week = 1; week <= weeks; week++) {
             writeAndClose(week, 0);
             look();

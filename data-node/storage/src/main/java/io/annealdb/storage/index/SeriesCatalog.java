@@ -37,6 +37,7 @@ public final class SeriesCatalog {
     private final GoneSeries gone;
     private final PatternMatches matches = new PatternMatches();
     private final RecentSelections recent;
+    private final RecentKeys recentKeys = new RecentKeys();
 
     SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone) {
         this.lock = lock;
@@ -119,7 +120,7 @@ public final class SeriesCatalog {
             if (numbers.leaving() != null) {
                 newest.add(numbers.leaving().keys());
             }
-            return new SeriesListing(newest, pinned());
+            return new SeriesListing(newest, pinned(), recentKeys);
         }
     }
 

@@ -12,7 +12,9 @@ import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SortedSeries;
 import java.io.Closeable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -23,11 +25,13 @@ import org.roaringbitmap.RoaringBitmap;
 public final class SeriesListing implements Closeable {
     private final List<KeysInMemory> newest;
     private final List<SeriesFile> files;
+    private final RecentKeys recent;
 
     /**
      * @param files pinned for it
      */
-    SeriesListing(List<KeysInMemory> newest, List<SeriesFile> files) {
+    SeriesListing(List<KeysInMemory> newest, List<SeriesFile> files, RecentKeys recent) {
+        this.recent = recent;
         this.newest = newest;
         this.files = files;
     }
@@ -38,6 +42,32 @@ public final class SeriesListing implements Closeable {
         // end.
         files.forEach(file -> file.forEach(some, after, visitor));
         newest.forEach(keys -> keys.forEach(some, visitor));
+    }
+
+    /** The keys of a few series, by their numbers; without those that came later. */
+    public Map<Integer, SeriesKey> keysOfFew(RoaringBitmap few) {
+        Map<Integer, SeriesKey> keys = new HashMap<>();
+        RoaringBitmap missing = new RoaringBitmap();
+        few.forEach(
+                (int number) -> {
+                    SeriesKey known = recent.get(number);
+                    if (known == null) {
+                        missing.add(number);
+                    } else {
+                        keys.put(number, known);
+                    }
+                });
+        if (!missing.isEmpty()) {
+            forEach(
+                    missing,
+                    null,
+                    (key, number) -> {
+                        keys.put(number, key);
+                        recent.put(number, key);
+                        return true;
+                    });
+        }
+        return keys;
     }
 
     /** How many some series are, in a form that can be merged with the counts of other nodes. */

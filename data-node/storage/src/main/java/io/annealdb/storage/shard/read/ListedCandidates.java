@@ -35,10 +35,24 @@ final class ListedCandidates implements Candidates {
     static ListedCandidates of(List<Candidate> series) {
         Map<Integer, SeriesKey> keys = new HashMap<>();
         series.forEach(each -> keys.put(each.id(), each.key()));
+        return of(keys, keys::get);
+    }
+
+    /**
+     * @param keys by the numbers of the series
+     * @param others the keys of all other series of the shard
+     */
+    static ListedCandidates of(Map<Integer, SeriesKey> keys, IntFunction<SeriesKey> others) {
         List<Integer> sorted = new ArrayList<>(keys.keySet());
         sorted.sort(Comparator.comparing(keys::get));
         int[] ids = Ints.toArray(sorted);
-        return new ListedCandidates(ids, keys::get, RoaringBitmap.bitmapOf(ids));
+        return new ListedCandidates(
+                ids,
+                id -> {
+                    SeriesKey key = keys.get(id);
+                    return key != null ? key : others.apply(id);
+                },
+                RoaringBitmap.bitmapOf(ids));
     }
 
     private ListedCandidates(

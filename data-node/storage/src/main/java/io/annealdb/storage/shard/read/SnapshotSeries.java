@@ -14,6 +14,9 @@ final class SnapshotSeries {
     /** So few series are looked for one by one, rather than all that the snapshot holds listed. */
     static final int LISTED_MIN = 256;
 
+    /** The keys of more series are not held: a statement may have the scans of years open. */
+    private static final int KEYS_HELD_MAX = 128;
+
     /** Fewer are read without asking whether their time is that of the scan. */
     static final int PRUNED_MIN = 2_048;
 
@@ -142,6 +145,9 @@ final class SnapshotSeries {
                     ids, id -> known.has(id) ? known.key(id) : index.key(id), found);
         }
         KeySources keys = keySources();
+        if (!found.cardinalityExceeds(KEYS_HELD_MAX)) {
+            return ListedCandidates.of(keys.listing().keysOfFew(found), keys.listing()::key);
+        }
         return new WalkedCandidates(
                 index, keys.listing(), found, keys.inOrder(found, snapshot.files()));
     }

@@ -115,6 +115,23 @@ class KeySourcesTest {
     }
 
     @Test
+    void theKeysOfAFewSeriesAreReadOnceForAllShards() throws IOException {
+        List<SeriesKey> few = keys(3, pod -> pod % 40 == 0).stream().sorted().toList();
+        store(few, 5);
+        ShardView.Scan every = scan(new SeriesPredicate.TagIs("zone", "z0"));
+        try (ShardView view = shard.view()) {
+            assertThat(seriesOf(view.parts(every, 1))).isEqualTo(few);
+        }
+        long reads = disk.reads();
+
+        try (ShardView view = shard.view()) {
+            assertThat(seriesOf(view.parts(every, 1))).isEqualTo(few);
+        }
+
+        assertThat(disk.reads() - reads).isLessThan(few.size() / 2);
+    }
+
+    @Test
     void eachSeriesComesOnceAndInOrderWhereverItsKeyIsRead() throws IOException {
         store(keys(3, pod -> pod % 5 != 0), 5);
         shard.flush();

@@ -8,6 +8,7 @@
  *                        └─▶ footer: series, index, statistics, stamps, digest
  *   blocks of a merge: {@link SeriesBlocks} ─▶ {@link BlockTransfer} ─▶ the same writer, without hashing
  *   {@link BlockFile} ─▶ {@link SeriesTable}, {@link BlockTable}, {@link FileStamps}: in the heap, or in a {@link PageFile}
+ *   {@link FileKeys} ─▶ {@link KeyPages}: the keys of the footer, for a scan
  *   {@link BlockCursor} ─▶ the blocks of a series and a time
  *   {@link BlockReader} ─▶ blocks, some at once ─▶ {@link BlockRun}: one block, the columns asked for ─▶ merge
  * </pre>

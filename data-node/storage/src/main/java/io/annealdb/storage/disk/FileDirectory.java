@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 
 /** A folder of the machine's file system. */
 public final class FileDirectory implements Directory {
+    /** A side file that is being written comes and changes its name while its folder goes. */
+    private static final int REMOVAL_ATTEMPTS_MAX = 16;
+
     private final Path root;
     private final OpenFiles files;
 
@@ -130,9 +134,19 @@ public final class FileDirectory implements Directory {
     @Override
     public void remove(String path) throws IOException {
         Path start = root.resolve(path);
-        if (!exists(start)) {
-            return;
+        for (int attempt = 1; exists(start); attempt++) {
+            try {
+                removeTree(start);
+                return;
+            } catch (DirectoryNotEmptyException | NoSuchFileException changed) {
+                if (attempt == REMOVAL_ATTEMPTS_MAX) {
+                    throw changed;
+                }
+            }
         }
+    }
+
+    private static void removeTree(Path start) throws IOException {
         Files.walkFileTree(
                 start,
                 new SimpleFileVisitor<>() {

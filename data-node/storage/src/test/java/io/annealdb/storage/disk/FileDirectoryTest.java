@@ -22,12 +22,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real disk keeps the promises of {@link Directory}. */
 class FileDirectoryTest {
     @TempDir Path folder;
+
+    @Test
+    void aFolderIsRemovedWhileAFileIsWrittenAndRenamedInIt() throws IOException {
+        Directory disk = new FileDirectory(folder);
+        for (int round = 0; round < 200; round++) {
+            Path shard = Files.createDirectory(folder.resolve("shard"));
+            for (int file = 0; file < 10; file++) {
+                Files.createFile(shard.resolve(file + ".block"));
+            }
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeBeside(shard));
+
+            disk.remove("shard");
+
+            assertThat(shard).doesNotExist();
+            writer.join();
+        }
+    }
+
+    private static void writeBeside(Path shard) {
+        try {
+            Files.move(Files.createFile(shard.resolve("1.index.tmp")), shard.resolve("1.index"));
+        } catch (IOException removed) {
+            // The removal came first.
+        }
+    }
 
     @Test
     void aFileGrowsIsCutIsRenamedAndIsRemoved() throws IOException {

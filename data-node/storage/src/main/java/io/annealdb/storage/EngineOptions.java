@@ -98,9 +98,9 @@ public record EngineOptions(
         return seriesOnHeapMax / SUBCELLS_SHARE;
     }
 
-    /** Block files of a database with more series together do not wait for their indexes. */
+    /** Block files of a database with more series together get provisional indexes. */
     public long unindexedSeriesMax() {
-        return 2L * seriesOnHeapMax;
+        return seriesOnHeapMax / 4;
     }
 
     /** What a node runs with. */

@@ -149,14 +149,15 @@ public final class BlockFile extends PinnedFile {
 
     /**
      * Writes down where the blocks of each series lie, so that the next opening need not find it
-     * out. It is tried once; one thread at a time may call this.
+     * out. Each kind is tried once; one thread at a time may call this.
      *
      * @param numbers those that the series have here
+     * @param provisionally whether it is also written while some series are in no series file
      */
-    public void writeIndex(SeriesNumbering numbers) throws IOException {
+    public void writeIndex(SeriesNumbering numbers, boolean provisionally) throws IOException {
         if (pinUnlessClosed()) {
             try {
-                index.write(numbers);
+                index.write(numbers, provisionally);
             } finally {
                 unpin();
             }

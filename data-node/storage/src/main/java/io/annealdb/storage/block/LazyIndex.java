@@ -31,21 +31,16 @@ final class LazyIndex implements Closeable {
     /** Without the bytes that a key shares with the one before. */
     private static final int USUAL_KEY_BYTES = 32;
 
-    /** With more the side file does not wait until its series are in series files. */
-    private static final int UNINDEXED_BYTES_MAX = 1 << 20;
-
     /** Of the footer's index, unpacked: with more the table of blocks gets a side file. */
     private static final int RESIDENT_BYTES_MAX = 1 << 19;
 
     private final BlockFile file;
     private final Lock loading = new ReentrantLock();
     private final List<PageFile> sideFiles = new CopyOnWriteArrayList<>();
+    private final SeriesTableFile tableFile;
     private SeriesNumbering numbering; // null if the tables were read at once
     private Shape[] shapes;
     private int seriesCount; // estimated if the keys are very many
-
-    /** Whether the table of series is to get a side file, which has not been tried yet. */
-    private volatile boolean unindexed;
 
     private volatile BlockTable blocks; // null until it is read
     private volatile SeriesTable series; // the same; read after the blocks
@@ -55,6 +50,7 @@ final class LazyIndex implements Closeable {
 
     LazyIndex(BlockFile file) {
         this.file = file;
+        this.tableFile = new SeriesTableFile(file, sideFiles);
     }
 
     /**
@@ -69,7 +65,11 @@ final class LazyIndex implements Closeable {
                         : Math.max(
                                 FEW_SERIES_MAX + 1,
                                 file.rawBytes(Sections.SERIES) / USUAL_KEY_BYTES);
-        unindexed = hasManySeries() && (atOnce || !PageFile.exists(file, SeriesTable.FILE));
+        if (hasManySeries() && atOnce) {
+            tableFile.markMissing();
+        } else if (hasManySeries()) {
+            tableFile.find();
+        }
         if (atOnce || !hasManySeries() && !hasManyBlocks()) {
             blocks = buildBlocks();
             series = SeriesTable.fromFooter(file, blocks.blockCount(), numbers);
@@ -169,13 +169,12 @@ final class LazyIndex implements Closeable {
                 blocks = file.whileOpen(this::buildBlocks);
             }
             if (series == null && hasManySeries()) {
-                series = file.whileOpen(this::pagedSeries).orElse(null);
+                series = file.whileOpen(() -> tableFile.read(numbering)).orElse(null);
             }
             if (series == null) {
                 series =
                         file.whileOpen(
                                 () -> SeriesTable.fromFooter(file, blocks.blockCount(), numbering));
-                unindexed = hasManySeries();
                 noteIfUnwritten();
             }
         } finally {
@@ -200,34 +199,13 @@ final class LazyIndex implements Closeable {
     }
 
     private Optional<BlockTable> pagedBlocks() {
-        return openBeside(BlockTable.FILE).map(pages -> BlockTable.paged(file, pages));
-    }
-
-    private Optional<SeriesTable> pagedSeries() throws IOException {
-        Optional<PageFile> pages = openBeside(SeriesTable.FILE);
-        if (pages.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<SeriesTable> table = SeriesTable.paged(file, pages.get(), numbering);
-        if (table.isEmpty()) {
-            sideFiles.remove(pages.get());
-            pages.get().close();
-        }
-        return table;
-    }
-
-    private Optional<PageFile> openBeside(PageFile.Kind kind) {
-        Optional<PageFile> pages = PageFile.open(file, kind);
-        pages.ifPresent(sideFiles::add);
-        return pages;
+        Optional<PageFile> opened = PageFile.open(file, BlockTable.FILE);
+        opened.ifPresent(sideFiles::add);
+        return opened.map(pages -> BlockTable.paged(file, pages));
     }
 
     private boolean hasManySeries() {
         return seriesCount > FEW_SERIES_MAX;
-    }
-
-    private boolean hasManyKeys() {
-        return file.rawBytes(Sections.SERIES) > UNINDEXED_BYTES_MAX;
     }
 
     private boolean hasManyBlocks() {
@@ -236,43 +214,22 @@ final class LazyIndex implements Closeable {
 
     /** The table of series has no side file: the observer is notified if it should. */
     void noteIfUnwritten() {
-        if (hasManyKeys()) {
+        if (tableFile.isUrgent()) {
             file.observer().unindexed(file);
         }
     }
 
-    /** Series that have not been read may be in any series file. */
     PendingIndex pending() {
-        return unindexed
-                ? new PendingIndex(knowsIds() ? end(ids()) : 1, seriesCount)
-                : PendingIndex.NONE;
-    }
-
-    private static int end(RoaringBitmap ids) {
-        return ids.isEmpty() ? 0 : ids.last() + 1;
+        return tableFile.pending(knowsIds() ? ids() : null, seriesCount);
     }
 
     void giveUpWriting() {
-        unindexed = false;
+        tableFile.giveUp();
     }
 
-    /** Moves the table of series into its side file, unless the numbers cannot be stored. */
-    void write(SeriesNumbering numbers) throws IOException {
-        RoaringBitmap ids = series().numbers;
-        if (!unindexed || !hasManyKeys() && end(ids) > numbers.storedEnd()) {
-            return;
-        }
-        giveUpWriting();
-        long meaning = numbers.store(ids);
-        // Asked last: the shard may have been dropped meanwhile.
-        if (meaning != 0 && file.observer().allowsSideFile(0)) {
-            series.writeBeside(file, meaning);
-            Optional<PageFile> pages = openBeside(SeriesTable.FILE);
-            if (pages.isPresent()) {
-                pages.get().takeHead();
-                series.moveTo(file, pages.get(), numbers);
-            }
-        }
+    /** As {@link BlockFile#writeIndex}. */
+    void write(SeriesNumbering numbers, boolean provisionally) throws IOException {
+        tableFile.write(series(), numbers, provisionally);
     }
 
     /** Takes its pages out of the cache. */

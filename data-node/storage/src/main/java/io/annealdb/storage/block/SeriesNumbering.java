@@ -14,7 +14,7 @@ public interface SeriesNumbering {
     /**
      * Whether numbers that were written down are still those of the same series.
      *
-     * @param meaning what {@link #store} said when they were
+     * @param meaning what {@link #store} or {@link #storeProvisionally} said when they were
      */
     default boolean holds(long meaning, RoaringBitmap numbers) {
         return false;
@@ -32,6 +32,14 @@ public interface SeriesNumbering {
      *     they cannot be kept
      */
     default long store(RoaringBitmap numbers) throws IOException {
+        return 0;
+    }
+
+    /**
+     * As {@link #store}, but moves no series into a file. The result holds until they are moved, or
+     * until a crash has given one of them another number.
+     */
+    default long storeProvisionally(RoaringBitmap numbers) throws IOException {
         return 0;
     }
 }

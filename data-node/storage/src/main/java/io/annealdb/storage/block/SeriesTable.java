@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.MalformedException;
-import io.annealdb.storage.log.LogFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -19,11 +18,9 @@ import org.roaringbitmap.RoaringBitmapWriter;
 
 /**
  * Which blocks of a file each series has. Keys are not kept; the node's own number of a series
- * stands for it. Its side file spares a start the lookup of each key.
+ * stands for it. It may be read from a {@link SeriesTableFile}.
  */
 final class SeriesTable {
-    static final PageFile.Kind FILE = new PageFile.Kind(".index", new LogFormat("ANBI", 2));
-
     private static final int ID = 0;
     private static final int FIRST_BLOCK = 1;
     private static final int PLACE = 1;
@@ -110,14 +107,14 @@ final class SeriesTable {
     }
 
     /**
-     * @param meaning what the numbers mean, as {@link SeriesNumbering#store} says
+     * @param meaning what the numbers mean, as a {@link SeriesNumbering} says
      */
-    void writeBeside(BlockFile file, long meaning) throws IOException {
+    void writeBeside(BlockFile file, PageFile.Kind kind, long meaning) throws IOException {
         ByteBuffer bitmap = ByteBuffer.allocate(numbers.serializedSizeInBytes());
         numbers.serialize(bitmap);
         PageFile.write(
                 file,
-                FILE,
+                kind,
                 (pages, head) -> {
                     byPlace.write(pages);
                     byId.write(pages);
@@ -127,7 +124,7 @@ final class SeriesTable {
     }
 
     /**
-     * Over a side file that was just opened; empty if its numbers stand for other series by now.
+     * Over a side file that was just opened; empty if its numbers stand for other series meanwhile.
      */
     static Optional<SeriesTable> paged(BlockFile file, PageFile pages, SeriesNumbering numbering)
             throws IOException {

@@ -15,7 +15,8 @@ public final class SideFiles {
 
     private static final List<String> SUFFIXES =
             List.of(
-                    SeriesTable.FILE.suffix(),
+                    SeriesTableFile.DURABLE.suffix(),
+                    SeriesTableFile.PROVISIONAL.suffix(),
                     BlockTable.FILE.suffix(),
                     FileStamps.FILE.suffix(),
                     SubcellFile.SUFFIX,

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,22 +21,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives block files their side file with the numbers of their series. A number is durable only once
  * its series is in a series file, which may be weeks after the flush, when the shard is closed.
- * Where the files of a database wait with many series, the newest are moved into one early.
+ * Where the files of a database wait with many series, they get a provisional one meanwhile.
  */
 final class PendingIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(PendingIndexes.class);
     private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
-    /**
-     * Narrow queries are faster while all series of a database are in the heap: it waits longer.
-     */
-    static final int ALL_IN_HEAP_FACTOR = 5;
-
     private final Collection<HeldShard> shards;
     private final long waitingSeriesMax;
     private final Executor sideFiles;
     private final InstantSource clock;
-    private final Cooldown packFailure;
     private final Map<HeldShard, Cooldown> unopenable = new ConcurrentHashMap<>();
     private final AtomicBoolean planned = new AtomicBoolean();
     private volatile boolean stopped;
@@ -54,7 +49,6 @@ final class PendingIndexes {
         this.shards = shards;
         this.sideFiles = sideFiles;
         this.clock = clock;
-        this.packFailure = new Cooldown(clock, RETRY_DELAY);
     }
 
     /** To be called now and then, by one thread. */
@@ -63,53 +57,41 @@ final class PendingIndexes {
             return;
         }
         unopenable.values().removeIf(Cooldown::isOver);
-        List<HeldShard> due = new ArrayList<>();
-        Map<SeriesIndex, Long> waiting = new LinkedHashMap<>();
+        Map<HeldShard, PendingIndex> pending = new LinkedHashMap<>();
+        Map<SeriesIndex, Long> waiting = new HashMap<>();
         for (HeldShard shard : shards) {
-            PendingIndex pending = shard.pendingIndex();
-            if (pending.series() == 0 || unopenable.containsKey(shard)) {
-                continue;
-            }
-            if (pending.isDue(shard.index().storedEnd())) {
-                due.add(shard);
-            } else {
-                waiting.merge(shard.index(), pending.series(), Long::sum);
+            PendingIndex index = shard.pendingIndex();
+            if (!index.equals(PendingIndex.NONE) && !unopenable.containsKey(shard)) {
+                pending.put(shard, index);
+                waiting.merge(shard.index(), index.series(), Long::sum);
             }
         }
-        waiting.entrySet().removeIf(each -> !isWorthAPack(each.getKey(), each.getValue()));
-        if (!due.isEmpty() || !waiting.isEmpty()) {
+        List<Runnable> due = new ArrayList<>();
+        pending.forEach(
+                (shard, index) -> {
+                    boolean provisionally = waiting.get(shard.index()) > waitingSeriesMax;
+                    if (index.isDue(shard.index().storedEnd(), provisionally)) {
+                        due.add(() -> write(shard, provisionally));
+                    }
+                });
+        if (!due.isEmpty()) {
             planned.set(true);
-            sideFiles.execute(() -> work(waiting.keySet(), due));
+            sideFiles.execute(() -> work(due));
         }
     }
 
-    private boolean isWorthAPack(SeriesIndex index, long waitingSeries) {
-        int factor = index.storedEnd() == 0 ? ALL_IN_HEAP_FACTOR : 1;
-        return waitingSeries > factor * waitingSeriesMax && packFailure.isOver();
-    }
-
-    private void work(Collection<SeriesIndex> toPack, List<HeldShard> due) {
+    private void work(List<Runnable> due) {
         try {
-            toPack.forEach(this::pack);
-            due.forEach(this::write);
+            due.forEach(Runnable::run);
         } finally {
             planned.set(false);
         }
     }
 
-    private void pack(SeriesIndex index) {
-        try {
-            index.pack();
-        } catch (IOException | RuntimeException e) {
-            packFailure.begin();
-            LOG.info("The newest series of a database stay in memory: {}", e.getMessage());
-        }
-    }
-
-    private void write(HeldShard shard) {
+    private void write(HeldShard shard, boolean provisionally) {
         try {
             if (!stopped) {
-                shard.writeIndexes();
+                shard.writeIndexes(provisionally);
             }
         } catch (IOException | RuntimeException e) {
             unopenable.put(shard, new Cooldown(clock, RETRY_DELAY).begin());

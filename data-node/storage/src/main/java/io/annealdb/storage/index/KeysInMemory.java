@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.series.KeyVisitor;
@@ -92,6 +93,11 @@ public final class KeysInMemory {
             int at = each.next() - first;
             sketch.add(page(at), from(at), length[at]);
         }
+    }
+
+    long hash(int number, Hasher64 hasher) {
+        int at = number - first;
+        return hasher.hashBytesToLong(page(at), from(at), length[at]);
     }
 
     /** A key, made for the caller. */

@@ -17,6 +17,7 @@ final class SeriesHead implements SeriesSet {
     private final int first;
     private final KeyTable keys = new KeyTable();
     private final Postings postings = new Postings();
+    private final KeyFingerprints fingerprints = new KeyFingerprints();
     private final MeasurementTags measurementTags = new MeasurementTags(this);
 
     /**
@@ -66,6 +67,11 @@ final class SeriesHead implements SeriesSet {
         keys.markWritten();
     }
 
+    /** Needs no lock of the index. */
+    KeyFingerprints fingerprints() {
+        return fingerprints;
+    }
+
     KeysInMemory keys() {
         return keys.keys(first);
     }
@@ -108,7 +114,6 @@ final class SeriesHead implements SeriesSet {
 
     @Override
     public MeasurementTags measurementTags() {
-
         return measurementTags;
     }
 

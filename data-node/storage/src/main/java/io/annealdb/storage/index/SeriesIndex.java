@@ -201,12 +201,7 @@ public final class SeriesIndex implements Closeable {
                 packer.awaitRepair(e, attempt++);
                 continue;
             }
-            RoaringBitmap unknown = RoaringBitmap.bitmapOfUnordered(found.clone()); // sorts them
-            synchronized (this) {
-                metrics.series.inc(gone.noteAsked(unknown));
-                numbers.sets().forEach(set -> unknown.andNot(set.numbers()));
-            }
-            if (unknown.isEmpty()) {
+            if (keep(RoaringBitmap.bitmapOfUnordered(found.clone()))) { // which sorts them
                 return found;
             } // else some were forgotten meanwhile
         }
@@ -214,7 +209,7 @@ public final class SeriesIndex implements Closeable {
 
     /** The same for block files, which note them. */
     public SeriesNumbering numbering() {
-        return new StoredNumbers(this, folder);
+        return new StoredNumbers(this, folder, numbers);
     }
 
     /** As {@link SeriesNumbering#storedEnd}; takes no lock. */
@@ -222,12 +217,19 @@ public final class SeriesIndex implements Closeable {
         return folder.firstFree();
     }
 
-    /** Whether series are in files, all of them; they count as asked for. */
-    synchronized boolean areStored(RoaringBitmap some) {
+    /** Keeps series from being forgotten; false if one of them is already. */
+    synchronized boolean keep(RoaringBitmap some) {
         metrics.series.inc(gone.noteAsked(some));
-        RoaringBitmap others = some.clone();
-        numbers.files().forEach(file -> others.andNot(file.numbers()));
-        return others.isEmpty();
+        RoaringBitmap unknown = some.clone();
+        numbers.sets().forEach(set -> unknown.andNot(set.numbers()));
+        return unknown.isEmpty();
+    }
+
+    /** As {@link SeriesLog#writeNewest}. */
+    synchronized void writeLog() throws IOException {
+        if (!closed) {
+            log.writeNewest();
+        }
     }
 
     /** What the numbers of series in files mean, on disk; 0 if they cannot be relied on. */

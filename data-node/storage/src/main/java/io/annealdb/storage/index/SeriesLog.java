@@ -83,7 +83,11 @@ final class SeriesLog implements Closeable {
         newest.add(key);
     }
 
-    private void writeNewest() throws IOException {
+    /** Writes what is in memory alone, so that it outlives the process; without an fsync. */
+    void writeNewest() throws IOException {
+        if (newest.isEmpty()) {
+            return;
+        }
         if (file.broken()) {
             long size = file.size();
             file.close();
@@ -107,9 +111,7 @@ final class SeriesLog implements Closeable {
     @Override
     public void close() throws IOException {
         try {
-            if (!newest.isEmpty()) {
-                writeNewest();
-            }
+            writeNewest();
             file.force(file.size());
         } finally {
             file.close();

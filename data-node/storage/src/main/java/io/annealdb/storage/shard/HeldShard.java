@@ -346,9 +346,9 @@ public final class HeldShard implements Shard {
         return shard == null ? rest.pendingIndex() : shard.pendingIndex();
     }
 
-    /** Writes those that are due; on the executor of side files. */
-    public void writeIndexes() throws IOException {
-        workAndRest(LocalShard::writeIndexes);
+    /** Writes those that are {@linkplain PendingIndex#isDue due}; on the executor of side files. */
+    public void writeIndexes(boolean provisionally) throws IOException {
+        workAndRest(shard -> shard.writeIndexes(provisionally));
     }
 
     /** A merge that has failed may be planned again; opens nothing. */

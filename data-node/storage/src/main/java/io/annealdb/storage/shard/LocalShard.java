@@ -391,11 +391,13 @@ public final class LocalShard implements Shard {
         return all;
     }
 
-    /** Writes the indexes that are due. */
-    void writeIndexes() {
+    /** As {@link HeldShard#writeIndexes}. */
+    void writeIndexes(boolean provisionally) {
         for (ShardFile file : state.files().files()) {
-            if (file.file().pendingIndex().isDue(state.services().index().storedEnd())) {
-                state.watch().writeIndex(file.file());
+            if (file.file()
+                    .pendingIndex()
+                    .isDue(state.services().index().storedEnd(), provisionally)) {
+                state.watch().writeIndex(file.file(), provisionally);
             }
         }
     }

@@ -42,7 +42,7 @@ class IndexFileTest {
         fixture.store(rows.build());
         fixture.shard.flush();
         path = fixture.blockFiles().get(0);
-        index = SideFiles.path(path, SeriesTable.FILE.suffix());
+        index = SideFiles.path(path, SeriesTableFile.DURABLE.suffix());
     }
 
     private static SeriesKey key(int number) {
@@ -112,7 +112,7 @@ class IndexFileTest {
         }
 
         if (unindexed > 0) {
-            file.writeIndex(numbering(meaning));
+            file.writeIndex(numbering(meaning), false);
         }
         file.retire(() -> {});
     }

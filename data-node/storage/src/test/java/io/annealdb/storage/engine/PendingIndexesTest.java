@@ -15,6 +15,8 @@ import io.annealdb.storage.testing.StepScheduler;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,7 +28,7 @@ class PendingIndexesTest {
     private static final int PODS = 400;
     private static final int NEWEST_MAX = 1_000;
 
-    private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+    private SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
     private final StepScheduler scheduler = new StepScheduler();
     private LocalEngine engine;
 
@@ -42,6 +44,17 @@ class PendingIndexesTest {
                         new TestOptions().seriesMap(1_000, NEWEST_MAX).build(),
                         scheduler,
                         new MetricRegistry());
+    }
+
+    /** What was written stays, with or without an fsync. */
+    private void killAndStart() throws IOException {
+        SimulatedDirectory left = new SimulatedDirectory(new Random(1));
+        for (String path : disk.files()) {
+            left.makeFolder(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
+            left.put(path, disk.contentOf(path));
+        }
+        disk = left;
+        start();
     }
 
     private HeldShard shard(int week) throws IOException {
@@ -72,7 +85,11 @@ class PendingIndexesTest {
     }
 
     private long indexes() {
-        return disk.files().stream().filter(path -> path.endsWith(".index")).count();
+        return disk.files().stream().filter(path -> path.matches(".*\\d\\.index")).count();
+    }
+
+    private long provisional() {
+        return disk.files().stream().filter(path -> path.endsWith(".provisional.index")).count();
     }
 
     private void assertHolds(int week, int generation) throws IOException {
@@ -125,20 +142,83 @@ class PendingIndexesTest {
     }
 
     @Test
-    void theSameSeriesInManyShardsLeaveTheHeapForIt() throws IOException {
-        int weeks = PendingIndexes.ALL_IN_HEAP_FACTOR * 2 * NEWEST_MAX / PODS;
-        for (int week = 1; week <= weeks; week++) {
+    void theSameSeriesInManyShardsAreIndexedWhileTheyStayInTheHeap() throws IOException {
+        for (int week = 1; week <= 3; week++) {
             writeAndClose(week, 0);
-            look();
         }
+        look();
+        assertThat(provisional()).isEqualTo(3);
         assertThat(disk.files()).noneMatch(path -> path.endsWith(".series"));
-
-        writeAndClose(weeks + 1, 0);
+        long reads = disk.reads();
         look();
+        assertThat(disk.reads()).isEqualTo(reads);
+
+        killAndStart();
+        for (int week = 1; week <= 3; week++) {
+            assertHolds(week, 0);
+            assertThat(shard(week).pendingIndex().series()).as("keys looked up").isZero();
+        }
+    }
+
+    @Test
+    void aProvisionalIndexIsReplacedOnceItsSeriesAreInAFileAlsoAfterAStart() throws IOException {
+        writeAndClose(1, 1);
+        look();
+        engine.close();
+        start();
+
+        writeAndClose(2, 2);
+        writeAndClose(3, 3);
         look();
 
-        assertThat(indexes()).isEqualTo(weeks + 1);
-        assertHolds(1, 0);
+        assertThat(indexes()).isEqualTo(3);
+        assertThat(provisional()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @Test
+    void aProvisionalIndexIsNotBelievedOnceOtherSeriesHaveItsNumbers() throws IOException {
+        writeAndClose(1, 1);
+        writeAndClose(2, 2);
+        look();
+        assertThat(provisional()).isEqualTo(2);
+        engine.close();
+        disk.remove("series");
+        start();
+
+        assertHolds(2, 2); // takes the numbers of the first week
+        assertHolds(1, 1);
+        look();
+        engine.close();
+        start();
+
+        for (int week = 1; week <= 2; week++) {
+            assertHolds(week, week);
+            assertThat(shard(week).pendingIndex().series()).as("keys looked up").isZero();
+        }
+    }
+
+    @Test
+    void eachShardHasItsOwnSeriesWhateverCrashesLeaveOfTheSeriesLog() throws IOException {
+        Random random = new Random(1);
+        List<Integer> weeks = new ArrayList<>();
+        for (int week = 1; week <= 8; week++) {
+            writeAndClose(week, week % 5);
+            weeks.add(week);
+            look();
+            engine.close();
+            for (String path : disk.files()) {
+                if (path.startsWith("series/") && path.endsWith(".log")) {
+                    long size = disk.sizeOf(path);
+                    disk.cut(path, size - random.nextLong(size));
+                }
+            }
+            start();
+            Collections.shuffle(weeks, random);
+            for (int each : weeks) {
+                assertHolds(each, each % 5);
+            }
+        }
     }
 
     @Test

@@ -109,7 +109,7 @@ public final class DamageWatch implements BlockFile.Observer {
 
     @Override
     public void unindexed(BlockFile file) {
-        services.owner().sideFiles().execute(() -> writeIndex(file));
+        services.owner().sideFiles().execute(() -> writeIndex(file, false));
     }
 
     @Override
@@ -123,10 +123,10 @@ public final class DamageWatch implements BlockFile.Observer {
     }
 
     /** As {@link BlockFile#writeIndex}, on the executor of side files; a failure is logged. */
-    public void writeIndex(BlockFile file) {
+    public void writeIndex(BlockFile file, boolean provisionally) {
         try {
             services.owner().checkRoom(file.seriesCount() * INDEX_BYTES_PER_SERIES);
-            file.writeIndex(services.index().numbering());
+            file.writeIndex(services.index().numbering(), provisionally);
         } catch (IOException | RuntimeException e) {
             file.giveUpIndex();
             LOG.info(

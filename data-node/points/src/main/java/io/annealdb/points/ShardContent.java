@@ -236,6 +236,11 @@ public interface ShardContent extends NameSource {
          * out (rules.md S5).
          */
         Iterator<SeriesColumns> rows();
+
+        /** Whether it is known to have a single series. */
+        default boolean isOneSeries() {
+            return false;
+        }
     }
 
     /**

@@ -77,6 +77,15 @@ public record Aggregation(
                 calls, call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
     }
 
+    /**
+     * Whether floats are added one by one instead of by the stored sums of blocks. That gives
+     * InfluxDB's last digits on every replica, wherever its blocks end; for more series than one it
+     * would cost too much.
+     */
+    boolean addsRowByRow(boolean oneSeries) {
+        return oneSeries && roundsByOrder();
+    }
+
     /** How a shard has to give the values of a series. */
     RowSink.Order order() {
         if (filtersRows() || !beside.isEmpty()) {

@@ -89,7 +89,10 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
             return 0;
         }
         long byStatistics = 2 * shard.series() + shard.blocks() / STATISTICS_A_BLOCK;
-        boolean takesStatistics = what.isBasic() && what.times().interval() == 0;
+        boolean takesStatistics =
+                what.isBasic()
+                        && what.times().interval() == 0
+                        && !what.addsRowByRow(shard.series() == 1);
         long spared = takesStatistics ? Math.max(0, shard.blocks() - byStatistics) : 0;
         return decoding(shard, fields) - spared * fields;
     }

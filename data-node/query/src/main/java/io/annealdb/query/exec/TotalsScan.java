@@ -34,9 +34,11 @@ final class TotalsScan {
                 what.keepsValues()
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
                         : PARTS_A_THREAD * means.threads();
+        List<ShardContent.Part> scanned = copy.parts(localScan(copy), partsMax);
+        boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
-        for (ShardContent.Part part : copy.parts(localScan(copy), partsMax)) {
-            parts.add(() -> total(part));
+        for (ShardContent.Part part : scanned) {
+            parts.add(() -> total(part, rowByRow));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
         GroupTotals all = new GroupTotals(what, holding);
@@ -64,7 +66,7 @@ final class TotalsScan {
         return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
     }
 
-    private GroupTotals total(ShardContent.Part part) {
+    private GroupTotals total(ShardContent.Part part, boolean rowByRow) {
         if (what.filtersRows()) {
             return question.of(part.rows(), holding);
         }
@@ -73,7 +75,9 @@ final class TotalsScan {
                 new RowSink() {
                     @Override
                     public boolean takes(SeriesSummary summary) {
-                        return totals.takes(summary);
+                        // A stored sum was added from 0, oldest row first.
+                        boolean sameDigits = totals.isEmpty() && what.times().ascending();
+                        return (sameDigits || !rowByRow) && totals.takes(summary);
                     }
 
                     @Override

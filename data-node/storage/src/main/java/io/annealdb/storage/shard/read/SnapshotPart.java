@@ -38,6 +38,11 @@ final class SnapshotPart implements ShardView.Part {
     }
 
     @Override
+    public boolean isOneSeries() {
+        return series.size() == 1;
+    }
+
+    @Override
     public void read(RowSink sink) {
         if (progress == null) {
             read(sink, (lanes, id) -> {});

@@ -9,6 +9,12 @@ import java.util.Set;
  * that is what travels to other nodes and lies in their logs. Any thread may use it.
  */
 public final class TextPattern {
+    private static final ListCache LISTS =
+            new ListCache(text -> new TextPattern(text, new PatternParser(text).parse()));
+
+    /** Of the heap, without its characters: the text, its entry in the set, and its prefix. */
+    private static final int LITERAL_BYTES = 160;
+
     private final String text;
     private final Set<String> literals; // all that match; null unless it is a list
     private final Program program; // null for a list, as the automaton
@@ -28,7 +34,7 @@ public final class TextPattern {
      * @throws IllegalArgumentException if it is none, or too large; the message says why
      */
     public static TextPattern compile(String text) {
-        return new TextPattern(text, new PatternParser(text).parse());
+        return LISTS.compile(text);
     }
 
     /**
@@ -43,6 +49,19 @@ public final class TextPattern {
 
     public String text() {
         return text;
+    }
+
+    boolean isList() {
+        return literals != null;
+    }
+
+    /** The heap of a list, about. */
+    long listBytes() {
+        long bytes = (long) Character.BYTES * text.length();
+        for (String literal : literals) {
+            bytes += LITERAL_BYTES + (long) Character.BYTES * literal.length();
+        }
+        return bytes;
     }
 
     /** Every text that matches has one of these; the empty one where nothing is known. */

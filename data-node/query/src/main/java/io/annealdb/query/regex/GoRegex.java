@@ -1,5 +1,6 @@
 package io.annealdb.query.regex;
 
+import io.annealdb.points.regex.ListCache;
 import io.annealdb.points.regex.TextPattern;
 
 /**
@@ -7,12 +8,14 @@ import io.annealdb.points.regex.TextPattern;
  * references, possessive quantifiers) is refused as Go refuses it.
  */
 public final class GoRegex {
+    private static final ListCache LISTS = new ListCache(GoParser::parse);
+
     private GoRegex() {}
 
     /**
      * @throws IllegalArgumentException with Go's text, beginning with {@code error parsing regexp:}
      */
     public static TextPattern compile(String go) {
-        return GoParser.parse(go);
+        return LISTS.compile(go);
     }
 }

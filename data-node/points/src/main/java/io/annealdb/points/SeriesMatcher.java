@@ -41,7 +41,7 @@ public final class SeriesMatcher {
                         || anySays(true, alternatives, series);
     }
 
-    /** In any nesting: a condition comes as a tree of pairs. */
+    /** In any nesting: earlier releases send a tree of pairs. */
     private void add(SeriesPredicate alternative) {
         if (alternative instanceof SeriesPredicate.Any any) {
             any.parts().forEach(this::add);

@@ -42,6 +42,12 @@ class DeletePlanTest {
     }
 
     @Test
+    void eachExcludedValueMaySelectByAMissingTag() {
+        assertThat(plan("DELETE WHERE h != '' AND r != 'x'").selectsByMissingTag()).isTrue();
+        assertThat(plan("DELETE WHERE h != '' AND r != ''").selectsByMissingTag()).isFalse();
+    }
+
+    @Test
     void constantsAreCompared() {
         assertThat(deletes(plan("DELETE FROM m WHERE 1 = 1 AND h = 'a'"), "m,h=a")).isTrue();
         assertThat(deletes(plan("DELETE FROM m WHERE 1 = 1 AND h = 'a'"), "m,h=b")).isFalse();

@@ -83,6 +83,7 @@ class ShowTest {
                 "SHOW MEASUREMENT EXACT CARDINALITY FROM nope > ``",
                 "SHOW MEASUREMENT EXACT CARDINALITY WHERE r = '' > null | count | 2",
                 "SHOW TAG VALUES CARDINALITY WITH KEY = h WHERE r = '' > ``",
+                "SHOW TAG VALUES CARDINALITY WITH KEY = h WHERE h != 'z' AND r != 'z' > cpu | count | 1",
                 "SHOW SERIES CARDINALITY > null | cardinality estimation | 4",
                 "SHOW MEASUREMENT EXACT CARDINALITY > null | count | 2",
                 "SHOW TAG KEY CARDINALITY FROM cpu > cpu | count | 2",

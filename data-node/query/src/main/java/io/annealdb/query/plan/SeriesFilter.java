@@ -5,6 +5,7 @@ import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.ast.Operator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -45,12 +46,47 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
         if (!binary.operator().logical()) {
             return comparison(binary, isField);
         }
-        SeriesFilter left = of(binary.left(), isField);
-        SeriesFilter right = of(binary.right(), isField);
-        List<SeriesPredicate> both = List.of(left.series, right.series);
-        return binary.operator() == Operator.AND
-                ? new SeriesFilter(new SeriesPredicate.All(both), left.exact && right.exact)
-                : new SeriesFilter(new SeriesPredicate.Any(both), left.exact && right.exact);
+        List<SeriesPredicate> terms = new ArrayList<>();
+        boolean exact = addTerms(binary, binary.operator(), isField, terms);
+        return new SeriesFilter(
+                binary.operator() == Operator.AND ? allOf(terms) : new SeriesPredicate.Any(terms),
+                exact);
+    }
+
+    /**
+     * A chain of one operator becomes one list, whose names a node looks up together, and once for
+     * all its shards.
+     *
+     * @return whether all terms are exact
+     */
+    private static boolean addTerms(
+            Expr chain, Operator joint, Predicate<String> isField, List<SeriesPredicate> terms) {
+        if (unwrapped(chain) instanceof Expr.Binary both && both.operator() == joint) {
+            boolean leftExact = addTerms(both.left(), joint, isField, terms);
+            return addTerms(both.right(), joint, isField, terms) && leftExact;
+        }
+        SeriesFilter term = of(chain, isField);
+        terms.add(term.series);
+        return term.exact;
+    }
+
+    /** Names that are excluded one by one become one list too. */
+    private static SeriesPredicate allOf(List<SeriesPredicate> terms) {
+        List<SeriesPredicate> kept = new ArrayList<>();
+        List<SeriesPredicate> excluded = new ArrayList<>();
+        for (SeriesPredicate term : terms) {
+            if (term instanceof SeriesPredicate.Not not
+                    && not.inner() instanceof SeriesPredicate.TagIs) {
+                excluded.add(not.inner());
+            } else {
+                kept.add(term);
+            }
+        }
+        if (excluded.size() < 2) {
+            return new SeriesPredicate.All(terms);
+        }
+        kept.add(new SeriesPredicate.Not(new SeriesPredicate.Any(excluded)));
+        return new SeriesPredicate.All(kept);
     }
 
     /**

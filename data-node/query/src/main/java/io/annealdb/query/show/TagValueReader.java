@@ -6,11 +6,13 @@ import io.annealdb.points.TagValue;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.plan.SeriesFilter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The values of tags. In a condition the name {@code value} means the value that is listed, as in
@@ -85,17 +87,27 @@ final class TagValueReader {
         }
         SeriesPredicate inner =
                 predicate instanceof SeriesPredicate.Not not ? not.inner() : predicate;
-        String tag = null;
-        if (inner instanceof SeriesPredicate.TagIs is) {
-            tag = is.tag();
-        } else if (inner instanceof SeriesPredicate.TagMatches matches) {
-            tag = matches.tag();
+        List<SeriesPredicate> parts = new ArrayList<>(List.of(predicate));
+        comparedTags(inner)
+                .distinct()
+                .forEach(
+                        tag ->
+                                parts.add(
+                                        new SeriesPredicate.Not(
+                                                new SeriesPredicate.TagIs(tag, ""))));
+        return parts.size() == 1 ? predicate : new SeriesPredicate.All(parts);
+    }
+
+    /** Of one comparison, or of a list of excluded values. */
+    private static Stream<String> comparedTags(SeriesPredicate predicate) {
+        if (predicate instanceof SeriesPredicate.Any list) {
+            return list.parts().stream().flatMap(TagValueReader::comparedTags);
         }
-        return tag == null
-                ? predicate
-                : new SeriesPredicate.All(
-                        List.of(
-                                predicate,
-                                new SeriesPredicate.Not(new SeriesPredicate.TagIs(tag, ""))));
+        if (predicate instanceof SeriesPredicate.TagIs is) {
+            return Stream.of(is.tag());
+        }
+        return predicate instanceof SeriesPredicate.TagMatches matches
+                ? Stream.of(matches.tag())
+                : Stream.empty();
     }
 }

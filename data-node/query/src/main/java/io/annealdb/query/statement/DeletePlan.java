@@ -115,6 +115,10 @@ public record DeletePlan(SeriesPredicate series, long minTime, long maxTime) {
         if (predicate instanceof SeriesPredicate.Any any) {
             return any.parts().stream().anyMatch(DeletePlan::holdsWithoutTags);
         }
+        if (predicate instanceof SeriesPredicate.Not not
+                && not.inner() instanceof SeriesPredicate.Any excluded) {
+            return excluded.parts().stream().anyMatch(value -> !value.matches(WITHOUT_TAGS));
+        }
         boolean ofTags =
                 predicate instanceof SeriesPredicate.TagIs
                         || predicate instanceof SeriesPredicate.TagMatches

@@ -2,12 +2,21 @@ package io.annealdb.query.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesPredicate.All;
+import io.annealdb.points.SeriesPredicate.Any;
+import io.annealdb.points.SeriesPredicate.Not;
+import io.annealdb.points.SeriesPredicate.TagIs;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.grammar.InfluxQl;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesFilterTest {
     private static Expr condition(String text) {
@@ -33,5 +42,32 @@ class SeriesFilterTest {
     void rowsAreTestedForWhatSeriesDoNotDecide(String whole, String residual) {
         assertThat(SeriesFilter.residual(condition(whole), "v"::equals))
                 .isEqualTo(condition(residual));
+    }
+
+    private static SeriesFilter filter(String text) {
+        return SeriesFilter.of(condition(text), "v"::equals);
+    }
+
+    private static Any hosts(String... names) {
+        return new Any(
+                Stream.of(names).<SeriesPredicate>map(name -> new TagIs("host", name)).toList());
+    }
+
+    @Test
+    void aChainOfAlternativesIsOneList() {
+        assertThat(filter("host = 'a' OR (host = 'b' OR host = 'c') OR host = 'd'"))
+                .isEqualTo(new SeriesFilter(hosts("a", "b", "c", "d"), true));
+    }
+
+    @Test
+    void valuesThatAreExcludedOneByOneAreOneList() {
+        assertThat(filter("host != 'a' AND dc = 'x' AND (host != 'b' AND host != 'c')").series())
+                .isEqualTo(new All(List.of(new TagIs("dc", "x"), new Not(hosts("a", "b", "c")))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v > 1 OR a = 'a' OR b = 'b'", "a != 'a' AND b != 'b' AND v > 1"})
+    void oneTermOnRowsMakesAChainInexact(String chain) {
+        assertThat(filter(chain).exact()).isFalse();
     }
 }

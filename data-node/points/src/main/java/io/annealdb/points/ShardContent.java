@@ -176,6 +176,13 @@ public interface ShardContent extends NameSource {
 
         /** The same, where the limit counts the rows of a series in all shards together. */
         public Scan limitedAcrossShards() {
+            return limitedAcrossShards(Optional.empty());
+        }
+
+        /**
+         * @param groupTags as those of a {@link ScanProgress}
+         */
+        public Scan limitedAcrossShards(Optional<List<String>> groupTags) {
             if (filteredRowsMax() == Long.MAX_VALUE) {
                 return this;
             }
@@ -189,7 +196,7 @@ public interface ShardContent extends NameSource {
                     ranges,
                     ranking,
                     filter,
-                    Optional.of(new ScanProgress(ascending)));
+                    Optional.of(new ScanProgress(ascending, groupTags)));
         }
 
         /** {@link #rowsMax} for a shard that applies the filter. */

@@ -1,5 +1,6 @@
 package io.annealdb.storage;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
@@ -13,9 +14,11 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.shard.HeldShard;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,8 +53,9 @@ class ScanProgressTest {
                                 ? new FieldValue.StringValue("text")
                                 : new FieldValue.IntegerValue(1));
             }
+            byte[] key = parts[0].getBytes(StandardCharsets.ISO_8859_1);
             rows.add(
-                    SeriesKey.ofCanonical(parts[0]),
+                    SeriesKey.ofCanonical(key, 0, key.length),
                     Long.parseLong(parts[2]),
                     new Stamp(1, 1, 1),
                     fields);
@@ -61,6 +66,10 @@ class ScanProgressTest {
     }
 
     private static ShardView.Scan newestValues() {
+        return newestValues(Optional.empty());
+    }
+
+    private static ShardView.Scan newestValues(Optional<List<String>> groupTags) {
         return new ShardView.Scan(
                 new SeriesPredicate.Every(),
                 FIELDS,
@@ -71,7 +80,7 @@ class ScanProgressTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new ScanProgress(false)));
+                Optional.of(new ScanProgress(false, groupTags)));
     }
 
     private static ShardView.Scan rows(boolean ascending, int limit) {
@@ -249,6 +258,64 @@ class ScanProgressTest {
         assertThat(read(shard("m,s=1 a 20", "m,s=2 a 20", "m,s=3 a 20"), scan))
                 .containsExactly("m,s=3");
         assertThat(read(shard("m,s=1 a 45"), scan)).as("newer than a row that counted").hasSize(1);
+    }
+
+    /** Of each group 300 pods, whose names are those of this time alone. */
+    private Shard pods(int time, String... groupsAndFields) throws IOException {
+        return shard(
+                Stream.of(groupsAndFields)
+                        .flatMap(
+                                group ->
+                                        IntStream.range(0, 300)
+                                                .mapToObj(pod -> ",pod=" + time + "-" + pod + " ")
+                                                .map(pod -> group.replace(" ", pod) + " " + time))
+                        .toArray(String[]::new));
+    }
+
+    private static Set<String> groups(Shard shard, ShardView.Scan scan) throws IOException {
+        return read(shard, scan).stream().map(key -> key.split(",pod")[0]).collect(toSet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSeriesAnswersForItsGroup(boolean flushed) throws IOException {
+        Shard newest = pods(30, "m,app=x ab", "m,app=half a", "m ab");
+        Shard older = pods(20, "m,app=x ab", "m,app=half ab", "m ab", "n,app=x ab");
+        Shard oldest = pods(10, "m,app=x ab", "m,app=half ab", "n,app=x ab", "n ab");
+        for (Shard shard : flushed ? List.of(newest, older, oldest) : List.<Shard>of()) {
+            shard.flush();
+            ((HeldShard) shard).index().pack();
+        }
+        ShardView.Scan scan = newestValues(Optional.of(List.of("app")));
+
+        assertThat(groups(newest, scan)).hasSize(3);
+        assertThat(groups(older, scan)).containsOnly("m,app=half", "n,app=x");
+        assertThat(groups(oldest, scan)).containsOnly("n");
+    }
+
+    @Test
+    void aGroupIsReadForAFieldThatItsAnswerIsMissing() throws IOException {
+        ShardView.Scan scan = newestValues(Optional.of(List.of("app")));
+        read(pods(30, "m,app=x a"), scan);
+
+        assertThat(groups(pods(20, "m,app=x ab"), scan)).containsOnly("m,app=x");
+        assertThat(groups(pods(10, "m,app=x ab"), scan)).isEmpty();
+    }
+
+    @Test
+    void aGroupIsAnsweredByASeriesWithAsManyRowsAsTheLimit() throws IOException {
+        ShardView.Scan scan = rows(false, 2).limitedAcrossShards(Optional.of(List.of("app")));
+        read(shard("m,app=x a 31", "m,app=x a 30", "m,app=y a 30"), scan);
+
+        assertThat(groups(pods(20, "m,app=x a", "m,app=y a"), scan)).containsOnly("m,app=y");
+    }
+
+    @Test
+    void namesThatDifferInBytesWhichAreNotUtf8AreDifferentGroups() throws IOException {
+        ShardView.Scan scan = newestValues(Optional.of(List.of("app")));
+        read(pods(30, "m,app=\u00fe a"), scan);
+
+        assertThat(read(pods(20, "m,app=\u00ff a"), scan)).hasSize(300);
     }
 
     @Test

@@ -406,7 +406,9 @@ public sealed interface Question<A> {
                             series,
                             what,
                             heldMax,
-                            Optional.of(new ScanProgress(edge == RowSink.Edge.FIRST)));
+                            Optional.of(
+                                    new ScanProgress(
+                                            edge == RowSink.Edge.FIRST, Optional.of(what.tags()))));
         }
 
         @Override

@@ -163,7 +163,7 @@ public final class GroupHeads {
      * @param read has the sources of these shard groups, in their order
      */
     private boolean takeAll(MeasurementRead read, List<List<SeriesSource>> shardGroups) {
-        try (SourceScans scans = read.scans(read.sources(), form.rowsMax(), context)) {
+        try (SourceScans scans = read.scansOfGroups(tags, form.rowsMax(), context)) {
             for (List<SeriesSource> shards : shardGroups) {
                 for (int shard = 0; shard < shards.size(); shard++) {
                     if (!takeAll(scans.next())) {

@@ -421,8 +421,24 @@ public final class MeasurementRead {
      *     more may come all the same
      */
     public SourceScans scans(List<SeriesSource> some, long rowsMax, QueryContext context) {
+        return scans(some, rowsMax, Optional.empty(), context);
+    }
+
+    /** The same of all its sources, where so many rows are needed of each group of some tags. */
+    SourceScans scansOfGroups(List<String> tags, long rowsMax, QueryContext context) {
+        // A series that ends at a lower limit of its own does not fill its group.
+        Optional<List<String>> groups =
+                seriesRowsMax < rowsMax ? Optional.empty() : Optional.of(tags);
+        return scans(sources(), rowsMax, groups, context);
+    }
+
+    private SourceScans scans(
+            List<SeriesSource> some,
+            long rowsMax,
+            Optional<List<String>> groupTags,
+            QueryContext context) {
         ShardContent.Scan scan = scanOf(series(), Long.MIN_VALUE, Long.MAX_VALUE, rowsMax);
-        return scans(some, some.size() > 1 ? scan.limitedAcrossShards() : scan, context);
+        return scans(some, some.size() > 1 ? scan.limitedAcrossShards(groupTags) : scan, context);
     }
 
     /**

@@ -22,7 +22,7 @@ import java.util.function.ToLongFunction;
  * The order in which the sources of an aggregate are read, and where that may end. A statement of
  * {@code last()} alone begins with the newest shard, and ends once each call has a point that no
  * older shard can beat; likewise {@code first()}. That takes groups that are known beforehand, one
- * a measurement. With GROUP BY all shards are asked, and leave out the series that newer ones of
+ * a measurement. With GROUP BY all shards are asked, and leave out the groups that newer ones of
  * their node have answered.
  *
  * @param first how many sources are likely to be enough

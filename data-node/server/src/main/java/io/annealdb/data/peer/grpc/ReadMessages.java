@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.NodeId;
+import io.annealdb.points.ScanProgress;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
@@ -13,6 +14,7 @@ import io.annealdb.points.codec.ColumnsCodec;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
+import io.annealdb.proto.GroupTags;
 import io.annealdb.proto.RowRanking;
 import io.annealdb.proto.ScanFilterProto;
 import io.annealdb.proto.ScanRequest;
@@ -54,6 +56,9 @@ final class ReadMessages {
                 .map(ReadMessages::ranking)
                 .ifPresent(ofOne ? out::setRanking : out::setRankingByMeasurement);
         scan.filter().ifPresent(filter -> out.setFilter(encode(filter, ofOne)));
+        scan.progress()
+                .flatMap(ScanProgress::groupTags)
+                .ifPresent(tags -> out.setLimitByGroup(GroupTags.newBuilder().addAllTags(tags)));
         return out.setShardId(shard.value())
                 .setPredicate(encode(scan.series()))
                 .addAllFields(scan.fields())
@@ -121,7 +126,11 @@ final class ReadMessages {
                                                         request.hasRankingByMeasurement(),
                                                         request.getRankingByMeasurement())),
                         request.hasFilter() ? filter(request) : Optional.empty());
-        return request.getLimitAcrossShards() ? scan.limitedAcrossShards() : scan;
+        Optional<List<String>> groupTags =
+                request.hasLimitByGroup()
+                        ? Optional.of(request.getLimitByGroup().getTagsList())
+                        : Optional.empty();
+        return request.getLimitAcrossShards() ? scan.limitedAcrossShards(groupTags) : scan;
     }
 
     /** Empty for a condition of a later release: the caller filters the rows anyway. */

@@ -3,6 +3,7 @@ package io.annealdb.data.peer.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.ScanProgress;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
@@ -13,6 +14,7 @@ import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A peer skips series that its other shards have answered only if the caller allows it. */
@@ -34,7 +36,13 @@ class AcrossShardsMessagesTest {
                 new ShardContent.Scan(ALL, List.of("v"), 0, 9, false, 3, List.of());
 
         assertThat(received(scan).progress()).isEmpty();
-        assertThat(received(scan.limitedAcrossShards()).progress()).isPresent();
+        assertThat(received(scan.limitedAcrossShards()).progress().orElseThrow().groupTags())
+                .isEmpty();
+        for (List<String> tags : List.of(List.<String>of(), List.of("host"))) {
+            ShardContent.Scan byGroup = scan.limitedAcrossShards(Optional.of(tags));
+            assertThat(received(byGroup).progress().flatMap(ScanProgress::groupTags))
+                    .contains(tags);
+        }
     }
 
     @Test
@@ -49,6 +57,7 @@ class AcrossShardsMessagesTest {
                                 new ReadTimes(0, 9, TimeBuckets.NONE, true, 0)));
 
         assertThat(received(last).progress()).isEmpty();
-        assertThat(received(last.acrossShards()).progress()).isPresent();
+        assertThat(received(last.acrossShards()).progress().flatMap(ScanProgress::groupTags))
+                .contains(List.of("host"));
     }
 }

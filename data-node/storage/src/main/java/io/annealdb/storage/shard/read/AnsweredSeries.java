@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
@@ -81,11 +82,13 @@ final class AnsweredSeries {
      *
      * @param begin the distance of its nearest row
      * @param fields those of the scan that it has, by measurement
+     * @param groups empty if each series is needed
      */
     synchronized void removeFrom(
             RoaringBitmap series,
             long begin,
-            Function<String, Map<String, Set<FieldType>>> fields) {
+            Function<String, Map<String, Set<FieldType>>> fields,
+            Optional<AnsweredGroups> groups) {
         Answer merged = null;
         for (Iterator<Answer> all = answers.iterator(); all.hasNext(); ) {
             Answer answer = all.next();
@@ -99,6 +102,9 @@ final class AnsweredSeries {
         }
         if (merged != null) {
             answers.add(merged);
+            if (groups.isPresent()) {
+                groups.get().extend(merged.series, series);
+            }
         }
     }
 }

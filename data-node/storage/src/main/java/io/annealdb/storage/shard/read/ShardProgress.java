@@ -8,6 +8,7 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.roaringbitmap.RoaringBitmap;
@@ -26,6 +27,7 @@ final class ShardProgress {
     private final ShardView.Scan scan;
     private final Function<String, Map<String, Set<FieldType>>> fieldsOfShard;
     private final AnsweredSeries before;
+    private final Optional<AnsweredGroups> groups;
     private final long begin;
     private final long end;
     private final Map<String, Map<String, Set<FieldType>>> fields = new HashMap<>();
@@ -43,6 +45,12 @@ final class ShardProgress {
         this.scan = scan;
         this.fieldsOfShard = fieldsOfShard;
         this.before = progress.state(index, AnsweredSeries.class, AnsweredSeries::new);
+        this.groups =
+                progress.groupTags()
+                        .map(
+                                tags ->
+                                        new AnsweredGroups(
+                                                index.catalog(), tags, snapshot.checkpoint()));
         long ofOldest = progress.distance(snapshot.minTime());
         long ofNewest = progress.distance(snapshot.maxTime());
         this.begin = Math.min(ofOldest, ofNewest);
@@ -56,7 +64,7 @@ final class ShardProgress {
 
     /** Leaves of some series those that have to be read here. */
     void removeAnswered(RoaringBitmap series) {
-        before.removeFrom(series, begin, this::scannedFields);
+        before.removeFrom(series, begin, this::scannedFields, groups);
     }
 
     private Map<String, Set<FieldType>> scannedFields(String measurement) {

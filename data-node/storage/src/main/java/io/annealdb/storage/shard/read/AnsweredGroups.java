@@ -1,0 +1,85 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.storage.index.SeriesCatalog;
+import java.util.ArrayList;
+import java.util.List;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Extends what a series has answered to the others of its group: where pods come and go, older
+ * shards have the same groups in other series. A group is looked up by its postings, once for all
+ * shards. That costs as much as reading some dozens of series, so it ends where groups are small.
+ */
+final class AnsweredGroups {
+    /** A shard looks up at most one group for so many series that it would read. */
+    private static final int SERIES_A_LOOKUP = 64;
+
+    /** Lookups go on while each has spared the shard so many series, on average. */
+    private static final int SPARED_MIN = 4;
+
+    /** So many need not spare any: their groups may be the few that have no answer yet. */
+    private static final int FREE_LOOKUPS = 4;
+
+    /** Names that differ in bytes which are not UTF-8 are different groups, but share postings. */
+    private static final int REPLACEMENT = 0xFFFD;
+
+    private final SeriesCatalog catalog;
+    private final List<String> tags;
+    private final Runnable checkpoint;
+
+    /**
+     * @param checkpoint run before each lookup; ends the work by throwing
+     */
+    AnsweredGroups(SeriesCatalog catalog, List<String> tags, Runnable checkpoint) {
+        this.catalog = catalog;
+        this.tags = tags;
+        this.checkpoint = checkpoint;
+    }
+
+    /**
+     * @param answered gets the whole groups that are found to have a series in it
+     * @param toRead of a shard; loses the series of these groups
+     */
+    void extend(RoaringBitmap answered, RoaringBitmap toRead) {
+        int before = toRead.getCardinality();
+        int lookupsMax = before / SERIES_A_LOOKUP;
+        if (lookupsMax == 0) {
+            return;
+        }
+        RoaringBitmap untried = toRead.clone();
+        for (int lookups = 0; lookups < lookupsMax && !untried.isEmpty(); lookups++) {
+            if (lookups >= FREE_LOOKUPS + (before - toRead.getCardinality()) / SPARED_MIN) {
+                return;
+            }
+            checkpoint.run();
+            RoaringBitmap group = groupOf(untried.first());
+            untried.andNot(group);
+            if (RoaringBitmap.intersects(group, answered)) {
+                answered.or(group);
+                toRead.andNot(group);
+            }
+        }
+    }
+
+    /** In all shards of the database. */
+    private RoaringBitmap groupOf(int series) {
+        RoaringBitmap group = RoaringBitmap.bitmapOf(series);
+        catalog.forEachKey(
+                group.clone(),
+                (key, number) -> {
+                    if (key.toString().indexOf(REPLACEMENT) < 0) {
+                        group.or(catalog.selectHeld(sameGroup(key), null));
+                    }
+                });
+        return group;
+    }
+
+    private SeriesPredicate sameGroup(SeriesKey key) {
+        List<SeriesPredicate> parts = new ArrayList<>();
+        tags.forEach(tag -> parts.add(new SeriesPredicate.TagIs(tag, key.tag(tag))));
+        parts.add(new SeriesPredicate.MeasurementIs(key.measurement()));
+        return new SeriesPredicate.All(parts);
+    }
+}

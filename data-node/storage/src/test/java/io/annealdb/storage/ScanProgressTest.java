@@ -311,6 +311,17 @@ class ScanProgressTest {
     }
 
     @Test
+    void aGroupIsAnsweredByAsManySeriesWithARowAsTheLimit() throws IOException {
+        ShardView.Scan scan = rows(false, 301).limitedAcrossShards(Optional.of(List.of("app")));
+        Shard newest = pods(30, "m,app=x a", "m,app=y a");
+        read(newest, scan);
+        read(newest, scan); // no series counts twice
+
+        assertThat(groups(pods(20, "m,app=x a"), scan)).containsOnly("m,app=x");
+        assertThat(groups(pods(10, "m,app=x a", "m,app=y a"), scan)).containsOnly("m,app=y");
+    }
+
+    @Test
     void namesThatDifferInBytesWhichAreNotUtf8AreDifferentGroups() throws IOException {
         ShardView.Scan scan = newestValues(Optional.of(List.of("app")));
         read(pods(30, "m,app=\u00fe a"), scan);

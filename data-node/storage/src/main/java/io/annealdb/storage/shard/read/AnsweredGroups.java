@@ -27,22 +27,25 @@ final class AnsweredGroups {
 
     private final SeriesCatalog catalog;
     private final List<String> tags;
+    private final long rowsMax;
     private final Runnable checkpoint;
 
     /**
+     * @param rowsMax the limit of a group: so many series with a row answer it together
      * @param checkpoint run before each lookup; ends the work by throwing
      */
-    AnsweredGroups(SeriesCatalog catalog, List<String> tags, Runnable checkpoint) {
+    AnsweredGroups(SeriesCatalog catalog, List<String> tags, long rowsMax, Runnable checkpoint) {
         this.catalog = catalog;
         this.tags = tags;
+        this.rowsMax = rowsMax;
         this.checkpoint = checkpoint;
     }
 
     /**
-     * @param answered gets the whole groups that are found to have a series in it
+     * @param answer gets all series of the groups that it is found to cover
      * @param toRead of a shard; loses the series of these groups
      */
-    void extend(RoaringBitmap answered, RoaringBitmap toRead) {
+    void extend(AnsweredSeries.Answer answer, RoaringBitmap toRead) {
         int before = toRead.getCardinality();
         int lookupsMax = before / SERIES_A_LOOKUP;
         if (lookupsMax == 0) {
@@ -56,8 +59,9 @@ final class AnsweredGroups {
             checkpoint.run();
             RoaringBitmap group = groupOf(untried.first());
             untried.andNot(group);
-            if (RoaringBitmap.intersects(group, answered)) {
-                answered.or(group);
+            if (RoaringBitmap.intersects(group, answer.series())
+                    || RoaringBitmap.andCardinality(group, answer.withRows()) >= rowsMax) {
+                answer.series().or(group);
                 toRead.andNot(group);
             }
         }

@@ -22,11 +22,16 @@ final class AnsweredSeries {
     /**
      * What some shards have answered; its parts change when it takes in another.
      *
+     * @param withRows those that have given rows, but fewer than the limit
      * @param fields by measurement: those that each series had a value of, with their types in the
      *     shard; empty if rows were counted
      * @param end the distance of the farthest row of these shards
      */
-    record Answer(RoaringBitmap series, Map<String, Map<String, Set<FieldType>>> fields, long end) {
+    record Answer(
+            RoaringBitmap series,
+            RoaringBitmap withRows,
+            Map<String, Map<String, Set<FieldType>>> fields,
+            long end) {
         /** Whether a shard with these fields has none that was not answered. */
         private boolean covers(Function<String, Map<String, Set<FieldType>>> others) {
             return fields.entrySet().stream()
@@ -49,8 +54,9 @@ final class AnsweredSeries {
 
         private Answer with(Answer other) {
             series.or(other.series);
+            withRows.or(other.withRows);
             fields.putAll(other.fields);
-            return new Answer(series, fields, Math.max(end, other.end));
+            return new Answer(series, withRows, fields, Math.max(end, other.end));
         }
     }
 
@@ -103,7 +109,7 @@ final class AnsweredSeries {
         if (merged != null) {
             answers.add(merged);
             if (groups.isPresent()) {
-                groups.get().extend(merged.series, series);
+                groups.get().extend(merged, series);
             }
         }
     }

@@ -32,6 +32,7 @@ final class ShardProgress {
     private final long end;
     private final Map<String, Map<String, Set<FieldType>>> fields = new HashMap<>();
     private final RoaringBitmap answered = new RoaringBitmap(); // guarded by this, as the rest
+    private final RoaringBitmap withRows = new RoaringBitmap();
     private long[] partly = NONE; // entries of a RowTally
     private int partlyCount;
     private int unfinishedParts;
@@ -50,7 +51,10 @@ final class ShardProgress {
                         .map(
                                 tags ->
                                         new AnsweredGroups(
-                                                index.catalog(), tags, snapshot.checkpoint()));
+                                                index.catalog(),
+                                                tags,
+                                                scan.filteredRowsMax(),
+                                                snapshot.checkpoint()));
         long ofOldest = progress.distance(snapshot.minTime());
         long ofNewest = progress.distance(snapshot.maxTime());
         this.begin = Math.min(ofOldest, ofNewest);
@@ -100,7 +104,12 @@ final class ShardProgress {
         for (int i = 0; i < count; i++) {
             if (RowTally.rows(entries[i]) == Part.ALL) {
                 answered.add(RowTally.series(entries[i]));
-            } else if (partlyCount < RowTally.SERIES_MAX) {
+                continue;
+            }
+            if (groups.isPresent()) {
+                withRows.add(RowTally.series(entries[i]));
+            }
+            if (partlyCount < RowTally.SERIES_MAX) {
                 if (partlyCount == partly.length) {
                     partly = Arrays.copyOf(partly, Math.max(BUFFERED, 2 * partlyCount));
                 }
@@ -120,8 +129,8 @@ final class ShardProgress {
             Arrays.sort(given);
             before.count(given, begin, end, scan.filteredRowsMax(), answered);
         }
-        if (!answered.isEmpty()) {
-            before.add(new AnsweredSeries.Answer(answered, fields, end));
+        if (!answered.isEmpty() || !withRows.isEmpty()) {
+            before.add(new AnsweredSeries.Answer(answered, withRows, fields, end));
         }
     }
 

@@ -143,13 +143,22 @@ class ShowTest {
                 .containsExactly("x | fieldKey fieldType | f boolean | f float");
     }
 
+    @Test
+    void aTagNamedValueIsComparedInPlaceOfTheListedOne() {
+        cluster.write("db", "cpu,h=x,value=b f=1 1000", "cpu,h=y,value=c f=1 1000");
+
+        assertThat(rows("SHOW TAG VALUES WITH KEY = h WHERE value = 'b'")).isEqualTo(2);
+        assertThat(rows("SHOW TAG VALUES WITH KEY = h WHERE value =~ /x|y/")).isZero();
+    }
+
     /** However little memory a statement may have; but what cannot be had in pages is bounded. */
     @Test
     void seriesAreListedWhateverRoomThereIs() {
         assertThat(rows("SHOW SERIES")).isEqualTo(4);
         assertThat(rows("SHOW TAG VALUES WITH KEY = h")).isEqualTo(3);
         assertThat(rows("SHOW SERIES FROM cpu WHERE time >= 4000")).isEqualTo(1);
-        assertThatThrownBy(() -> rows("SHOW TAG VALUES WITH KEY = h WHERE value != 'z'"))
+        assertThat(rows("SHOW TAG VALUES WITH KEY = h WHERE value != 'z'")).isEqualTo(3);
+        assertThatThrownBy(() -> rows("SHOW TAG VALUES WITH KEY IN (h, r) WHERE value != 'z'"))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("name measurements in FROM");
     }

@@ -1,5 +1,7 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
@@ -9,6 +11,8 @@ import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -19,6 +23,8 @@ import java.util.stream.Stream;
  * InfluxDB 1.8.
  */
 final class TagValueReader {
+    private static final String VALUE = "value";
+
     private TagValueReader() {}
 
     /**
@@ -38,13 +44,48 @@ final class TagValueReader {
                     sources, keys, counted ? TagValueReader::present : same -> same);
         }
         SeriesPredicate valued = SeriesFilter.of(reader.condition(), name -> false).series();
+        Optional<Set<String>> only = keys.named().filter(named -> named.size() == 1);
+        if (only.isPresent()) {
+            SeriesPredicate byPostings = withValueOf(Iterables.getOnlyElement(only.get()), valued);
+            return reader.tagValues(sources, keys, ignored -> byPostings);
+        }
         return reader.held(
                 found ->
                         reader.series(sources, predicate -> new SeriesPredicate.Every())
-                                .forEachRemaining(series -> tell(series, keys, valued, found)));
+                                .forEachRemaining(
+                                        series -> addMatching(series, keys, valued, found)));
     }
 
-    private static void tell(
+    /** A series that has a tag named {@code value} is compared by that. */
+    private static SeriesPredicate withValueOf(String key, SeriesPredicate valued) {
+        SeriesPredicate hasNone = new SeriesPredicate.TagIs(VALUE, "");
+        return new SeriesPredicate.Any(
+                List.of(
+                        new SeriesPredicate.All(List.of(new SeriesPredicate.Not(hasNone), valued)),
+                        new SeriesPredicate.All(List.of(hasNone, renamed(valued, key)))));
+    }
+
+    /** Compares a tag in place of {@code value}. */
+    private static SeriesPredicate renamed(SeriesPredicate predicate, String key) {
+        if (predicate instanceof SeriesPredicate.All all) {
+            return new SeriesPredicate.All(Each.map(all.parts(), part -> renamed(part, key)));
+        }
+        if (predicate instanceof SeriesPredicate.Any any) {
+            return new SeriesPredicate.Any(Each.map(any.parts(), part -> renamed(part, key)));
+        }
+        if (predicate instanceof SeriesPredicate.Not not) {
+            return new SeriesPredicate.Not(renamed(not.inner(), key));
+        }
+        if (predicate instanceof SeriesPredicate.TagIs is && is.tag().equals(VALUE)) {
+            return new SeriesPredicate.TagIs(key, is.value());
+        }
+        return predicate instanceof SeriesPredicate.TagMatches matches
+                        && matches.tag().equals(VALUE)
+                ? new SeriesPredicate.TagMatches(key, matches.pattern())
+                : predicate;
+    }
+
+    private static void addMatching(
             SeriesKey series,
             Predicate<String> keys,
             SeriesPredicate valued,
@@ -61,7 +102,7 @@ final class TagValueReader {
     /** The series as it would be with the listed value as a tag named {@code value}. */
     private static SeriesKey named(SeriesKey series, String value) {
         Map<String, String> tags = new TreeMap<>(series.tags());
-        tags.putIfAbsent("value", value);
+        tags.putIfAbsent(VALUE, value);
         return SeriesKey.of(series.measurement(), tags);
     }
 
@@ -72,7 +113,7 @@ final class TagValueReader {
         if (expr instanceof Expr.Binary binary) {
             return speaksOfValue(binary.left()) || speaksOfValue(binary.right());
         }
-        return expr instanceof Expr.VarRef ref && ref.name().equals("value");
+        return expr instanceof Expr.VarRef ref && ref.name().equals(VALUE);
     }
 
     /** The same, of series alone that have the tags compared. */

@@ -70,7 +70,10 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
         return term.exact;
     }
 
-    /** Names that are excluded one by one become one list too. */
+    /**
+     * Values that are excluded one by one become one negated list. Nothing else here negates a
+     * list, so the guard of deletes and the count of tag values read it as those comparisons.
+     */
     private static SeriesPredicate allOf(List<SeriesPredicate> terms) {
         List<SeriesPredicate> kept = new ArrayList<>();
         List<SeriesPredicate> excluded = new ArrayList<>();

@@ -19,6 +19,7 @@ public record PendingIndex(int dueAt, long series) {
      * @param provisionally whether a provisional one is wanted for files that have none
      */
     public boolean isDue(int storedEnd, boolean provisionally) {
-        return dueAt <= storedEnd && !equals(NONE) || provisionally && series > 0;
+        boolean durable = dueAt <= storedEnd && !equals(NONE);
+        return durable || (provisionally && series > 0);
     }
 }

@@ -21,6 +21,9 @@ final class SeriesTableFile {
     /** With more bytes of keys, series are moved into a series file for the sake of this one. */
     private static final int WAITING_KEY_BYTES_MAX = 1 << 20;
 
+    /** The lowest {@link SeriesNumbering#storedEnd} of a database with a series file. */
+    private static final int ANY_SERIES_FILE = 1;
+
     private enum State {
         MISSING,
         /** A provisional one is there, or has been tried. */
@@ -94,7 +97,8 @@ final class SeriesTableFile {
         return current == State.DONE
                 ? PendingIndex.NONE
                 : new PendingIndex(
-                        ids == null ? 1 : end(ids), current == State.MISSING ? seriesCount : 0);
+                        ids == null ? ANY_SERIES_FILE : end(ids),
+                        current == State.MISSING ? seriesCount : 0);
     }
 
     private static int end(RoaringBitmap ids) {
@@ -109,20 +113,16 @@ final class SeriesTableFile {
         }
         if (isUrgent() || end(table.numbers) <= numbering.storedEnd()) {
             state = State.DONE;
-            replace(PROVISIONAL, DURABLE, table, numbering, numbering.store(table.numbers));
+            replace(DURABLE, table, numbering, numbering.store(table.numbers));
         } else if (provisionally && state == State.MISSING) {
             state = State.PROVISIONAL;
             long meaning = numbering.storeProvisionally(table.numbers);
-            replace(DURABLE, PROVISIONAL, table, numbering, meaning);
+            replace(PROVISIONAL, table, numbering, meaning);
         }
     }
 
     private void replace(
-            PageFile.Kind old,
-            PageFile.Kind kind,
-            SeriesTable table,
-            SeriesNumbering numbering,
-            long meaning)
+            PageFile.Kind kind, SeriesTable table, SeriesNumbering numbering, long meaning)
             throws IOException {
         // Asked last: the shard may have been dropped meanwhile.
         if (meaning == 0 || !file.observer().allowsSideFile(0)) {
@@ -134,7 +134,8 @@ final class SeriesTableFile {
             opened.add(pages.get());
             pages.get().takeHead();
             table.moveTo(file, pages.get(), numbering);
-            file.directory().remove(SideFiles.path(file.path(), old.suffix()));
+            PageFile.Kind other = kind == DURABLE ? PROVISIONAL : DURABLE;
+            file.directory().remove(SideFiles.path(file.path(), other.suffix()));
         }
     }
 }

@@ -9,8 +9,9 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Extends what a series has answered to the others of its group: where pods come and go, older
- * shards have the same groups in other series. A group is looked up by its postings, once for all
- * shards. That costs as much as reading some dozens of series, so it ends where groups are small.
+ * shards have the same groups in other series. A group is looked up by its postings; if it is
+ * answered, then for all shards. That costs as much as reading some dozens of series, so it ends
+ * where groups are small.
  */
 final class AnsweredGroups {
     /** A shard looks up at most one group for so many series that it would read. */
@@ -57,7 +58,8 @@ final class AnsweredGroups {
                 return;
             }
             checkpoint.run();
-            RoaringBitmap group = groupOf(untried.first());
+            // Not the first: that is the same lasting series in each shard, answered or not.
+            RoaringBitmap group = groupOf(untried.select(untried.getCardinality() / 2));
             untried.andNot(group);
             if (RoaringBitmap.intersects(group, answer.series())
                     || RoaringBitmap.andCardinality(group, answer.withRows()) >= rowsMax) {

@@ -35,7 +35,8 @@ class GrowthBenchIT {
                     "SELECT last(v) FROM /m1.*/",
                     "SELECT v FROM /m1.*/ WHERE pod = 'p0'",
                     "SHOW TAG VALUES WITH KEY = pod WHERE host = 'h0'",
-                    "SELECT * FROM m1 ORDER BY time DESC LIMIT 5");
+                    "SELECT * FROM m1 ORDER BY time DESC LIMIT 5",
+                    "SELECT last(v) FROM m1 GROUP BY host");
 
     @TempDir Path dir;
 

@@ -164,6 +164,7 @@ class PendingIndexesTest {
     void aProvisionalIndexIsReplacedOnceItsSeriesAreInAFileAlsoAfterAStart() throws IOException {
         writeAndClose(1, 1);
         look();
+        assertThat(provisional()).isEqualTo(1);
         engine.close();
         start();
 

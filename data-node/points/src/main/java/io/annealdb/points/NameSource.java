@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The names in one shard, or in several together: of visible points alone. For one thread. */
@@ -20,12 +22,33 @@ public interface NameSource {
     Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted);
 
     /**
+     * The same in one pass and in any order, each once.
+     *
+     * @param after series up to this one may be left out; null for none
+     */
+    default void forEachSeries(
+            SeriesPredicate predicate, SeriesKey after, Consumer<SeriesKey> each) {
+        Page.forEach(wanted -> series(predicate, wanted), after, each);
+    }
+
+    /**
      * How many series have a visible point.
      *
      * @param alone whether they are not to be counted with those of other shards
      */
     default SeriesSketch count(SeriesPredicate predicate, boolean alone) {
         return SeriesSketch.of(wanted -> series(predicate, wanted));
+    }
+
+    /**
+     * By measurement in a range: how many series have a visible point. Other measurements may come
+     * too.
+     */
+    default SortedMap<String, Long> seriesCounts(
+            SeriesPredicate predicate, MeasurementRange range) {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        forEachSeries(predicate, null, series -> counts.merge(series.measurement(), 1L, Long::sum));
+        return counts;
     }
 
     /** By measurement: the tags of the series of which a point is visible. */
@@ -44,6 +67,18 @@ public interface NameSource {
      */
     Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted);
+
+    /**
+     * The same where only so many values of each measurement are needed, from where the page
+     * begins; of those after them any may be left out.
+     */
+    default Page<TagValue> firstTagValues(
+            SeriesPredicate predicate,
+            Set<String> keys,
+            Page.Wanted<TagValue> wanted,
+            long valuesMax) {
+        return tagValues(predicate, keys, wanted);
+    }
 
     /**
      * The fields of each measurement in a range, in the shards where it has a series that matches.

@@ -3,6 +3,8 @@ package io.annealdb.points;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,6 +15,8 @@ import java.util.function.UnaryOperator;
  * @param more whether others follow
  */
 public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
+    private static final int PAGE_BYTES = 4 << 20;
+
     public Page {
         names = Collections.unmodifiableList(names);
         if (more && names.isEmpty()) {
@@ -23,6 +27,21 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
     /** Of a list without names. */
     public static <T extends Name<T>> Page<T> empty() {
         return new Page<T>(List.of(), false);
+    }
+
+    /**
+     * Goes through a list page by page.
+     *
+     * @param after null to begin with the first name
+     */
+    public static <T extends Name<T>> void forEach(
+            Function<Wanted<T>, Page<T>> list, T after, Consumer<T> each) {
+        Page<T> page = list.apply(new Wanted<>(after, PAGE_BYTES));
+        page.names.forEach(each);
+        while (page.more) {
+            page = list.apply(new Wanted<>(page.names.get(page.names.size() - 1), PAGE_BYTES));
+            page.names.forEach(each);
+        }
     }
 
     /** What stands in such a list. */

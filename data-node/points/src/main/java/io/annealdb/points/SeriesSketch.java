@@ -16,7 +16,6 @@ public final class SeriesSketch {
     /** How many of the least hashes are kept. */
     public static final int KEPT = 8192;
 
-    private static final int PAGE_BYTES = 4 << 20;
     private static final Hasher64 HASHER = Hashing.xxh3_64();
 
     /** The least, sorted as unsigned numbers, and after them others in any order. */
@@ -49,15 +48,7 @@ public final class SeriesSketch {
     /** Of all series that a place gives page by page. */
     public static SeriesSketch of(Function<Page.Wanted<SeriesKey>, Page<SeriesKey>> place) {
         SeriesSketch sketch = new SeriesSketch();
-        SeriesKey last = null;
-        Page<SeriesKey> page;
-        do {
-            page = place.apply(new Page.Wanted<>(last, PAGE_BYTES));
-            for (SeriesKey key : page.names()) {
-                sketch.add(key);
-                last = key;
-            }
-        } while (page.more());
+        Page.forEach(place, null, sketch::add);
         return sketch;
     }
 

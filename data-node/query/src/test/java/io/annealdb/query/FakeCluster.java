@@ -24,6 +24,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private final int runLength;
     private final Map<String, Map<String, Map<Long, List<FakeShard>>>> databases = new TreeMap<>();
     private boolean elsewhere;
+    private boolean onOneNode;
     private Optional<KnownNames> known = Optional.empty();
     private int roundTrips;
     private long answersLeft = Long.MAX_VALUE;
@@ -38,6 +39,17 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     FakeCluster elsewhere() {
         elsewhere = true;
         return this;
+    }
+
+    /** From here on its shards count as those of one node, which does not merge their names. */
+    FakeCluster onOneNode() {
+        onOneNode = true;
+        return this;
+    }
+
+    @Override
+    public boolean areOnOneNode(List<ShardSource> shards) {
+        return onOneNode || shards.size() < 2;
     }
 
     /** As {@link #elsewhere}, and plans keep what shards have answered. */

@@ -1,5 +1,6 @@
 package io.annealdb.query;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,10 +9,12 @@ import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.statement.ShowExecutor;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShowTest {
     private final FakeCluster cluster =
@@ -158,9 +161,51 @@ class ShowTest {
         assertThat(rows("SHOW TAG VALUES WITH KEY = h")).isEqualTo(3);
         assertThat(rows("SHOW SERIES FROM cpu WHERE time >= 4000")).isEqualTo(1);
         assertThat(rows("SHOW TAG VALUES WITH KEY = h WHERE value != 'z'")).isEqualTo(3);
-        assertThatThrownBy(() -> rows("SHOW TAG VALUES WITH KEY IN (h, r) WHERE value != 'z'"))
+        assertThat(rows("SHOW TAG VALUES WITH KEY IN (h, r) WHERE value != 'z'")).isEqualTo(4);
+        String many =
+                "SHOW TAG VALUES WITH KEY IN (h, r" + absentTags(300) + ") WHERE value != 'z'";
+        assertThatThrownBy(() -> rows(many))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("name measurements in FROM");
+    }
+
+    private static String absentTags(int count) {
+        return IntStream.range(0, count).mapToObj(", absent%d"::formatted).collect(joining());
+    }
+
+    /** So many tags are asked for one by one, in several round trips; more by their series. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WHERE value = 'v3'",
+                "WHERE value =~ /1/ AND t0 != 'v1' LIMIT 4 OFFSET 2",
+                "WHERE (value = 'v2' OR t7 = 'v0') AND time >= 7020"
+            })
+    void valuesOfSeveralTagsAreThoseOfTheirSeries(String clauses) {
+        for (int row = 0; row < 200; row++) {
+            String tags = ",t" + row % 20 + "=v" + row % 7 + ",u" + row % 3 + "=v" + row % 13;
+            String own = row % 11 == 0 ? ",value=v3" : "";
+            cluster.write("db", "x" + row % 2 + tags + own + " f=1 " + (7000 + row));
+        }
+        String tags = IntStream.range(0, 20).mapToObj(", t%d"::formatted).collect(joining());
+        String show = "SHOW TAG VALUES FROM /x/ WITH KEY IN (u0, u1, u2, value" + tags;
+        String expected = Answer.of(cluster, show + absentTags(300) + ") " + clauses);
+
+        assertThat(expected.lines()).hasSize(2);
+        assertThat(Answer.of(cluster, show + ") " + clauses, Contexts.withShare(600)))
+                .isEqualTo(expected);
+        assertThat(Answer.of(cluster, "SHOW TAG VALUES FROM /x/ WITH KEY =~ /./ " + clauses))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aSeriesInSeveralAnswersCountsOnce() {
+        cluster.write("db", "x,h=a f=1 100", "x,h=a f=1 5000", "y,h=a f=1 100").onOneNode();
+
+        assertThat(Answer.of(cluster, "SHOW SERIES EXACT CARDINALITY FROM x, y").lines())
+                .containsExactly("x | count | 1", "y | count | 1");
+        assertThat(Answer.of(cluster, "SHOW SERIES EXACT CARDINALITY FROM /y/, /y$/"))
+                .isEqualTo("y | count | 1");
     }
 
     private int rows(String statement) {

@@ -62,10 +62,15 @@ final class KnownUnions {
         }
         if (question instanceof Question.TagValues values) {
             return key(
-                    shards, values.where(), List.of(kind, values.keys(), place(values.wanted())));
+                    shards,
+                    values.where(),
+                    List.of(kind, values.keys(), values.valuesMax(), place(values.wanted())));
         }
         return question instanceof Question.Series series
-                ? key(shards, series.where(), List.of(kind, place(series.wanted())))
+                ? key(
+                        shards,
+                        series.where(),
+                        List.of(kind, series.groups(), place(series.wanted())))
                 : Optional.empty();
     }
 

@@ -199,12 +199,18 @@ public sealed interface Question<A> {
      * The values that series which match have.
      *
      * @param keys the tags asked for
+     * @param valuesMax as that of {@link NameSource#firstTagValues}
      */
-    record TagValues(SeriesPredicate where, Set<String> keys, Page.Wanted<TagValue> wanted)
+    record TagValues(
+            SeriesPredicate where, Set<String> keys, Page.Wanted<TagValue> wanted, long valuesMax)
             implements Names<Page<TagValue>> {
+        public TagValues(SeriesPredicate where, Set<String> keys, Page.Wanted<TagValue> wanted) {
+            this(where, keys, wanted, Long.MAX_VALUE);
+        }
+
         @Override
         public Page<TagValue> answer(NameSource names) {
-            return names.tagValues(where, keys, wanted);
+            return names.firstTagValues(where, keys, wanted, valuesMax);
         }
 
         @Override
@@ -214,21 +220,32 @@ public sealed interface Question<A> {
 
         @Override
         public TagValues within(long bytesMax) {
-            return new TagValues(where, keys, wanted.within(bytesMax));
+            return new TagValues(where, keys, wanted.within(bytesMax), valuesMax);
         }
 
         @Override
         public TagValues ofShards(int shards) {
-            return new TagValues(where, keys, wanted.times(shards));
+            return new TagValues(where, keys, wanted.times(shards), valuesMax);
         }
     }
 
-    /** Series that match. */
-    record Series(SeriesPredicate where, Page.Wanted<SeriesKey> wanted)
+    /**
+     * Series that match.
+     *
+     * @param groups present if only the series that stand for these are needed; others may come too
+     */
+    record Series(
+            SeriesPredicate where, Page.Wanted<SeriesKey> wanted, Optional<FirstGroups.Spec> groups)
             implements Names<Page<SeriesKey>> {
+        public Series(SeriesPredicate where, Page.Wanted<SeriesKey> wanted) {
+            this(where, wanted, Optional.empty());
+        }
+
         @Override
         public Page<SeriesKey> answer(NameSource names) {
-            return names.series(where, wanted);
+            return groups.isPresent()
+                    ? FirstGroups.page(groups.get(), names, where, wanted)
+                    : names.series(where, wanted);
         }
 
         @Override
@@ -238,12 +255,33 @@ public sealed interface Question<A> {
 
         @Override
         public Series within(long bytesMax) {
-            return new Series(where, wanted.within(bytesMax));
+            return new Series(where, wanted.within(bytesMax), groups);
         }
 
         @Override
         public Series ofShards(int shards) {
-            return new Series(where, wanted.times(shards));
+            return new Series(where, wanted.times(shards), groups);
+        }
+    }
+
+    /**
+     * By measurement: how many series match.
+     *
+     * @param range as that of {@link Measurements}
+     */
+    record SeriesCounts(SeriesPredicate where, MeasurementRange range)
+            implements Names<SortedMap<String, Long>> {
+        /** In place of a count, as from a node of an earlier release. */
+        public static final long UNKNOWN = -1;
+
+        @Override
+        public SortedMap<String, Long> answer(NameSource names) {
+            return names.seriesCounts(where, range);
+        }
+
+        @Override
+        public SortedMap<String, Long> ofNothing() {
+            return Collections.emptySortedMap();
         }
     }
 

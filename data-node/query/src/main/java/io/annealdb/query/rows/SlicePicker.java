@@ -1,33 +1,28 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.Longs;
 import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.codec.PredicateCodec;
+import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Finds the groups that SLIMIT and SOFFSET pick, out of the series of all shards together. Each
- * node merges the names of its shards, so a series that is in all of them is listed once. For one
- * thread.
+ * node gives only the {@link FirstGroups} of its shards. For one thread.
  */
 final class SlicePicker {
-    /** Where all series must be listed, fewer shards are asked at once: that saves an exchange. */
-    private static final int SHARDS_MIN = 4;
-
     /** Groups up to the end of the slice, of all measurements: some MB of heap. */
     private static final int HELD_MAX = 8_192;
 
@@ -46,10 +41,8 @@ final class SlicePicker {
     private final long start;
     private final long end;
     private final List<String> tags;
-    private final Function<SeriesKey, GroupKey> groupOf;
-
-    /** By measurement: the first groups, each with its series if it has only one. */
-    private final Map<String, NavigableMap<GroupKey, Optional<SeriesKey>>> first = new HashMap<>();
+    private final FirstGroups.Spec wanted;
+    private final FirstGroups first;
 
     /**
      * @param start how many groups of a measurement come before the slice
@@ -60,7 +53,8 @@ final class SlicePicker {
         this.start = start;
         this.end = end;
         this.tags = tags;
-        this.groupOf = GroupKey.by(tags);
+        this.wanted = new FirstGroups.Spec(tags, (int) Longs.constrainToRange(end, 1, HELD_MAX));
+        this.first = new FirstGroups(wanted);
     }
 
     /**
@@ -86,8 +80,7 @@ final class SlicePicker {
                 return named();
             }
         }
-        if (end > HELD_MAX / Math.max(1, measurements)
-                || Iterables.any(reads, read -> read.sources().size() < SHARDS_MIN)) {
+        if (end > HELD_MAX / Math.max(1, measurements)) {
             return Optional.empty();
         }
         for (MeasurementRead read : reads) {
@@ -108,7 +101,7 @@ final class SlicePicker {
             return false;
         }
         long bytes = Math.min(FEW_SERIES_BYTES, source.pageBytes());
-        if (!addPage(read, source.shards(), null, bytes).more()) {
+        if (!addPage(read, source.shards(), null, bytes, Optional.empty()).more()) {
             return true;
         }
         Optional<SeriesPredicate> bound =
@@ -129,68 +122,69 @@ final class SlicePicker {
     private void list(MeasurementRead read, OpenShards shards, long pageBytes) {
         SeriesKey after = null;
         do {
-            Page<SeriesKey> page = addPage(read, shards, after, pageBytes);
+            Page<SeriesKey> page = addPage(read, shards, after, pageBytes, Optional.of(wanted));
             after = page.more() ? Iterables.getLast(page.names()) : null;
         } while (after != null);
     }
 
-    /** A series that was added before changes nothing. */
+    /**
+     * @param groups as that of {@link Question.Series}
+     */
     private Page<SeriesKey> addPage(
-            MeasurementRead read, OpenShards shards, SeriesKey after, long pageBytes) {
+            MeasurementRead read,
+            OpenShards shards,
+            SeriesKey after,
+            long pageBytes,
+            Optional<FirstGroups.Spec> groups) {
         // One page of all nodes, and one that is added to it.
-        Page.Wanted<SeriesKey> wanted = new Page.Wanted<>(after, Math.max(1, pageBytes / 2));
         Page<SeriesKey> page =
                 shards.mergedPage(
-                        stored(read), wanted, some -> new Question.Series(read.series(), some));
-        page.names().forEach(this::add);
+                        stored(read),
+                        new Page.Wanted<>(after, Math.max(1, pageBytes / 2)),
+                        some -> new Question.Series(read.series(), some, groups));
+        page.names().forEach(first::add);
         return page;
-    }
-
-    private void add(SeriesKey series) {
-        GroupKey group = groupOf.apply(series);
-        NavigableMap<GroupKey, Optional<SeriesKey>> groups =
-                first.computeIfAbsent(group.measurement(), name -> new TreeMap<>(GroupKey.PICKING));
-        if (groups.size() < end || GroupKey.PICKING.compare(group, groups.lastKey()) <= 0) {
-            groups.merge(group, Optional.of(series), (one, other) -> one.filter(series::equals));
-            if (groups.size() > end) {
-                groups.pollLastEntry();
-            }
-        }
     }
 
     private Optional<SeriesPredicate> named() {
         List<SeriesPredicate> keys = new ArrayList<>();
-        List<SeriesPredicate> picked = new ArrayList<>();
-        long terms = 0;
+        // Of groups with several series: many measurements have the same values.
+        Map<GroupKey, List<SeriesPredicate>> measurements = new TreeMap<>();
         long bytes = 0;
-        for (Map<GroupKey, Optional<SeriesKey>> groups : first.values()) {
+        for (Map<GroupKey, List<SeriesKey>> groups : first.byMeasurement()) {
             for (GroupKey group : Iterables.skip(groups.keySet(), (int) start)) {
-                Optional<SeriesKey> only = groups.get(group);
-                if (only.isPresent()) {
-                    keys.add(new SeriesPredicate.SeriesIs(only.get()));
-                    bytes += only.get().bytes().length;
+                List<SeriesKey> some = groups.get(group);
+                if (some.size() == 1) {
+                    keys.add(new SeriesPredicate.SeriesIs(some.get(0)));
+                    bytes += some.get(0).bytes().length;
                 } else {
-                    SeriesPredicate.All members = membersOf(group);
-                    picked.add(members);
-                    terms += members.parts().size();
-                    bytes +=
-                            group.bytes().length
-                                    + Each.sum(group.tagMap().keySet(), String::length);
-                }
-                if (terms > TERMS_MAX || bytes > TEXT_BYTES_MAX) {
-                    return Optional.empty();
+                    measurements
+                            .computeIfAbsent(group.withMeasurement(""), values -> new ArrayList<>())
+                            .add(new SeriesPredicate.MeasurementIs(group.measurement()));
+                    bytes += group.measurement().length();
                 }
             }
         }
+        for (GroupKey values : measurements.keySet()) {
+            bytes += values.bytes().length + Each.sum(tags, String::length);
+        }
+        if (measurements.size() * (1L + tags.size()) > TERMS_MAX || bytes > TEXT_BYTES_MAX) {
+            return Optional.empty();
+        }
+        List<SeriesPredicate> picked = new ArrayList<>();
+        measurements.forEach((values, names) -> picked.add(membersOf(values, names)));
         // In a list of their own, which a node looks up once for all its shards.
         picked.add(new SeriesPredicate.Any(keys));
         return Optional.of(new SeriesPredicate.Any(picked));
     }
 
-    private static SeriesPredicate.All membersOf(GroupKey group) {
+    private static SeriesPredicate membersOf(GroupKey values, List<SeriesPredicate> measurements) {
         List<SeriesPredicate> parts = new ArrayList<>();
-        parts.add(new SeriesPredicate.MeasurementIs(group.measurement()));
-        group.tagMap().forEach((tag, value) -> parts.add(new SeriesPredicate.TagIs(tag, value)));
+        parts.add(
+                measurements.size() == 1
+                        ? measurements.get(0)
+                        : new SeriesPredicate.Any(measurements));
+        values.tagMap().forEach((tag, value) -> parts.add(new SeriesPredicate.TagIs(tag, value)));
         return new SeriesPredicate.All(parts);
     }
 }

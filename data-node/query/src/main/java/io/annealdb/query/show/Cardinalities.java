@@ -12,6 +12,7 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Source;
+import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.partial.DistinctTexts;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -66,18 +68,40 @@ public final class Cardinalities {
             case SERIES ->
                     estimate
                             ? total(true, reader.seriesCount(sources), show)
-                            : counted(reader.series(sources), SeriesKey::measurement, show);
+                            : series(show, reader);
             case TAG_KEY -> counts(reader.tagKeys(sources), Set::size, show);
             case FIELD_KEY -> counts(reader.fields(sources), Map::size, show);
             case TAG_VALUES -> counted(measurementOfEachValue(show, reader), name -> name, show);
         };
     }
 
+    /** Counted in the index of a node that has all series; else they are listed. */
+    private Iterator<ResultSeries> series(ShowStatement.Cardinality show, SchemaReader reader) {
+        return reader.seriesCounts(show.sources())
+                .flatMap(this::ifAllKnown)
+                .map(counts -> counts(counts, show))
+                .orElseGet(
+                        () -> counted(reader.series(show.sources()), SeriesKey::measurement, show));
+    }
+
+    private Optional<DistinctTexts> ifAllKnown(Iterator<Map.Entry<String, Long>> measurements) {
+        DistinctTexts counts = new DistinctTexts(context);
+        while (measurements.hasNext()) {
+            Map.Entry<String, Long> each = measurements.next();
+            if (each.getValue() == Question.SeriesCounts.UNKNOWN) {
+                return Optional.empty();
+            }
+            counts.add(each.getKey().getBytes(StandardCharsets.UTF_8), each.getValue());
+        }
+        return Optional.of(counts);
+    }
+
     /** A value that several of the tags have counts once. */
     private Iterator<String> measurementOfEachValue(
             ShowStatement.Cardinality show, SchemaReader reader) {
         KeyFilter keys = KeyFilter.of(show.keys());
-        Iterator<TagValue> values = TagValueReader.values(reader, show.sources(), keys, true);
+        Iterator<TagValue> values =
+                TagValueReader.values(reader, show.sources(), keys, true, Long.MAX_VALUE);
         if (keys.named().filter(named -> named.size() == 1).isPresent()) {
             return Iterators.transform(values, TagValue::measurement);
         }
@@ -116,6 +140,11 @@ public final class Cardinalities {
             }
             counts.add(name.getBytes(StandardCharsets.UTF_8), run);
         }
+        return counts(counts, show);
+    }
+
+    private static Iterator<ResultSeries> counts(
+            DistinctTexts counts, ShowStatement.Cardinality show) {
         return counts(
                 Iterators.transform(
                         counts.sorted(),

@@ -1,5 +1,6 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.Lists;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -8,12 +9,13 @@ import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -24,24 +26,62 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
     /** Of a page of several shards, each gives so much at least. */
     private static final long PART_BYTES_MIN = 4 << 10;
 
+    /** Questions of one round trip; their pages may all be held at once. */
+    private static final int QUESTIONS_MAX = 16;
+
+    /** Some tags of some series. */
+    record Tagged(SeriesPredicate series, Set<String> keys) {}
+
+    /** Makes the question for the page that is wanted. */
+    private interface Paged<T extends Page.Name<T>> {
+        Question.Names<Page<T>> of(Page.Wanted<T> wanted);
+    }
+
     PagedNames.Source<SeriesKey> series(List<ShardSource> shards, SeriesPredicate where) {
-        return pages(shards, wanted -> new Question.Series(where, wanted));
+        Paged<SeriesKey> question = wanted -> new Question.Series(where, wanted);
+        return pages(shards, List.of(question));
     }
 
     /**
-     * @param keys the tags asked for
+     * The values of all parts together.
+     *
+     * @param valuesMax as that of {@link Question.TagValues}
      */
     PagedNames.Source<TagValue> tagValues(
-            List<ShardSource> shards, SeriesPredicate where, Set<String> keys) {
-        return pages(shards, wanted -> new Question.TagValues(where, keys, wanted));
+            List<ShardSource> shards, List<Tagged> parts, long valuesMax) {
+        List<Paged<TagValue>> questions = new ArrayList<>();
+        for (Tagged part : parts) {
+            questions.add(
+                    wanted -> new Question.TagValues(part.series, part.keys, wanted, valuesMax));
+        }
+        return pages(shards, questions);
     }
 
+    /** Pages follow one another, so a question without names for one is not asked again. */
     private <T extends Page.Name<T>> PagedNames.Source<T> pages(
-            List<ShardSource> shards, Function<Page.Wanted<T>, Question.Names<Page<T>>> question) {
+            List<ShardSource> shards, List<Paged<T>> questions) {
+        Set<Paged<T>> unfinished = new LinkedHashSet<>(questions);
         return wanted -> {
-            long share = Math.max(PART_BYTES_MIN, wanted.bytesMax() / Math.max(1, shards.size()));
             Page.Builder<T> merged = new Page.Builder<>(wanted);
-            ask(shards, question.apply(wanted.within(share)), merged::add);
+            List<Paged<T>> asked = List.copyOf(unfinished);
+            unfinished.clear();
+            for (List<Paged<T>> some : Lists.partition(asked, QUESTIONS_MAX)) {
+                long answers = Math.max(1, (long) shards.size() * some.size());
+                Page.Wanted<T> share =
+                        wanted.within(Math.max(PART_BYTES_MIN, wanted.bytesMax() / answers));
+                List<Inquiry<Page<T>>> inquiries = new ArrayList<>();
+                for (Paged<T> question : some) {
+                    Consumer<Page<T>> each =
+                            part -> {
+                                merged.add(part);
+                                if (!part.names().isEmpty()) {
+                                    unfinished.add(question);
+                                }
+                            };
+                    inquiries.addAll(inquiries(shards, question.of(share), each));
+                }
+                open.ask(inquiries);
+            }
             return merged.build();
         };
     }
@@ -50,18 +90,22 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
      * @param each takes parts of the union; they may overlap
      */
     <A> void ask(List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+        open.ask(inquiries(shards, question, each));
+    }
+
+    private <A> List<Inquiry<A>> inquiries(
+            List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
         Map<Boolean, List<ShardSource>> within =
                 shards.stream()
                         .collect(
                                 Collectors.partitioningBy(
                                         shard -> shard.isWithin(minTime, maxTime)));
         BiConsumer<ShardSource, A> parts = (shard, part) -> each.accept(part);
-        open.ask(
-                List.of(
-                        new Inquiry<>(within.get(true), new Question.Merged<>(question), parts),
-                        new Inquiry<>(
-                                within.get(false),
-                                new Question.InTime<>(question, minTime, maxTime),
-                                parts)));
+        return List.of(
+                new Inquiry<>(within.get(true), new Question.Merged<>(question), parts),
+                new Inquiry<>(
+                        within.get(false),
+                        new Question.InTime<>(question, minTime, maxTime),
+                        parts));
     }
 }

@@ -28,6 +28,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -169,6 +170,34 @@ final class SchemaReader implements AutoCloseable {
         return all.estimate();
     }
 
+    /**
+     * By measurement: how many series match, as far as one node has them all; else {@link
+     * Question.SeriesCounts#UNKNOWN}. Empty if the shards are read on several.
+     */
+    Optional<Iterator<Map.Entry<String, Long>>> seriesCounts(List<Source.Measurement> sources) {
+        List<Place> places = matching(sources);
+        if (!places.stream().allMatch(place -> open.areOnOneNode(place.shards))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new MeasurementPages<Long>(
+                        context,
+                        // The series of two answers may be the same.
+                        range ->
+                                new MeasurementPage<>(
+                                        range,
+                                        count -> 1,
+                                        (one, other) -> Question.SeriesCounts.UNKNOWN),
+                        page -> {
+                            for (Place place : places) {
+                                open.askMerged(
+                                        place.shards,
+                                        new Question.SeriesCounts(place.series, page.range()),
+                                        page::addAll);
+                            }
+                        }));
+    }
+
     private void count(
             List<Source.Measurement> sources, boolean alone, Consumer<SeriesSketch> each) {
         forEachPlace(
@@ -215,11 +244,16 @@ final class SchemaReader implements AutoCloseable {
         return all;
     }
 
-    /** The values that series which match have. */
+    /**
+     * The values that series which match have.
+     *
+     * @param valuesMax as that of {@link Question.TagValues}
+     */
     PagedNames<TagValue> tagValues(
             List<Source.Measurement> sources,
             KeyFilter keys,
-            UnaryOperator<SeriesPredicate> change) {
+            UnaryOperator<SeriesPredicate> change,
+            long valuesMax) {
         List<PagedNames.Source<TagValue>> all = new ArrayList<>();
         forEachPlace(
                 sources,
@@ -228,9 +262,34 @@ final class SchemaReader implements AutoCloseable {
                     Set<String> wanted =
                             keys.named().orElseGet(() -> picked(keys, shards, predicate));
                     if (!wanted.isEmpty()) {
-                        all.add(names.tagValues(shards, predicate, wanted));
+                        List<NamesInTime.Tagged> one =
+                                List.of(new NamesInTime.Tagged(predicate, wanted));
+                        all.add(names.tagValues(shards, one, valuesMax));
                     }
                 });
+        return new PagedNames<>(all, context);
+    }
+
+    /**
+     * The same where each tag has a condition of its own, in place of the statement's.
+     *
+     * @param conditions by tag
+     */
+    PagedNames<TagValue> tagValues(
+            List<Source.Measurement> sources,
+            Map<String, SeriesPredicate> conditions,
+            long valuesMax) {
+        List<PagedNames.Source<TagValue>> all = new ArrayList<>();
+        for (Place place : places(sources)) {
+            List<NamesInTime.Tagged> parts = new ArrayList<>();
+            conditions.forEach(
+                    (tag, series) ->
+                            parts.add(
+                                    new NamesInTime.Tagged(
+                                            new SeriesPredicate.All(List.of(place.series, series)),
+                                            Set.of(tag))));
+            all.add(names.tagValues(place.shards, parts, valuesMax));
+        }
         return new PagedNames<>(all, context);
     }
 

@@ -40,10 +40,7 @@ public final class SchemaTables {
         refuseFieldComparisons(show.condition(), true);
         List<Source.Measurement> sources =
                 show.source() == null ? List.of() : List.of(show.source());
-        long wanted =
-                show.limit() == 0
-                        ? Long.MAX_VALUE
-                        : LongMath.saturatedAdd(show.limit(), show.offset());
+        long wanted = rowsRead(show.limit(), show.offset());
         return reader(show.database(), show.condition())
                 .streamed(
                         reader ->
@@ -56,6 +53,10 @@ public final class SchemaTables {
                                                         show.limit(),
                                                         show.offset()))
                                         : Collections.emptyIterator());
+    }
+
+    private static long rowsRead(long limit, long offset) {
+        return limit == 0 ? Long.MAX_VALUE : LongMath.saturatedAdd(limit, offset);
     }
 
     /** SLIMIT and SOFFSET have no effect, as in InfluxDB. */
@@ -85,7 +86,8 @@ public final class SchemaTables {
                                                 reader,
                                                 show.sources(),
                                                 KeyFilter.of(show.keys()),
-                                                false),
+                                                false,
+                                                rowsRead(show.limit(), show.offset())),
                                         show.limit(),
                                         show.offset()));
     }

@@ -1,6 +1,7 @@
 package io.annealdb.query.show;
 
-import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -11,7 +12,6 @@ import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 final class TagValueReader {
     private static final String VALUE = "value";
 
+    /** Each tag is a question; for more, one listing of all series costs less. */
+    private static final int ASKED_TAGS_MAX = 256;
+
     private TagValueReader() {}
 
     /**
@@ -33,21 +36,24 @@ final class TagValueReader {
      * @param reader closed by the caller, after the last value was read
      * @param counted whether values are counted: then each comparison asks for series that have the
      *     tag
+     * @param valuesMax how many of each measurement are read; later ones may be missing
      */
     static PagedNames<TagValue> values(
             SchemaReader reader,
             List<Source.Measurement> sources,
             KeyFilter keys,
-            boolean counted) {
+            boolean counted,
+            long valuesMax) {
         if (!speaksOfValue(reader.condition())) {
             return reader.tagValues(
-                    sources, keys, counted ? TagValueReader::present : same -> same);
+                    sources, keys, counted ? TagValueReader::present : same -> same, valuesMax);
         }
         SeriesPredicate valued = SeriesFilter.of(reader.condition(), name -> false).series();
-        Optional<Set<String>> only = keys.named().filter(named -> named.size() == 1);
-        if (only.isPresent()) {
-            SeriesPredicate byPostings = withValueOf(Iterables.getOnlyElement(only.get()), valued);
-            return reader.tagValues(sources, keys, ignored -> byPostings);
+        Set<String> tags =
+                keys.named().orElseGet(() -> Sets.filter(reader.everyTag(sources), keys::test));
+        if (tags.size() <= ASKED_TAGS_MAX) {
+            return reader.tagValues(
+                    sources, Maps.toMap(tags, tag -> withValueOf(tag, valued)), valuesMax);
         }
         return reader.held(
                 found ->

@@ -259,6 +259,16 @@ public final class SeriesCatalog {
         return found;
     }
 
+    /** By measurement in a range: how many of some series it has. */
+    public SortedMap<String, Long> seriesCounts(RoaringBitmap some, MeasurementRange range) {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        measurements(some, range).forEach(name -> counts.put(name, 0L));
+        if (!counts.isEmpty()) {
+            forEachSubset(some, subset -> subset.addCounts(counts, range.after()));
+        }
+        return counts;
+    }
+
     /** The measurements of some series that are in a range. */
     public SortedSet<String> measurements(RoaringBitmap some, MeasurementRange range) {
         return measurements(some, range, name -> true);
@@ -277,18 +287,20 @@ public final class SeriesCatalog {
      *
      * @param measurement that of all these series, if it is known
      * @param keys the tags asked for
+     * @param valuesMax as that of {@link io.annealdb.points.NameSource#firstTagValues}
      */
     public Page<TagValue> tagValues(
             RoaringBitmap some,
             Optional<String> measurement,
             Set<String> keys,
-            Page.Wanted<TagValue> wanted) {
-        Page.Builder<TagValue> page = new Page.Builder<>(wanted);
+            Page.Wanted<TagValue> wanted,
+            long valuesMax) {
+        FirstValues page = new FirstValues(wanted, valuesMax);
         forEachSet(
                 true,
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
-                        new SubsetValues(set, some, keys, wanted.after(), page).addAll(measurement);
+                        new SubsetValues(set, some, keys, page).addAll(measurement);
                     }
                 });
         return page.build();

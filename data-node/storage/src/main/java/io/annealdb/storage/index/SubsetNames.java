@@ -8,8 +8,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /** The measurements and tag keys of some series of a set. For one thread. */
@@ -57,15 +60,37 @@ final class SubsetNames {
      * @param after a name before all of them; null for none
      */
     void addSeriesOf(SortedSet<String> names, String after, RoaringBitmap found) {
-        String last = names.last();
+        forEachAmong(
+                names::contains,
+                after,
+                names.last(),
+                name -> Bitmaps.addTo(found, set.measurements().of(name)));
+    }
+
+    /**
+     * Adds how many of the series each of some measurements has.
+     *
+     * @param counts by measurement, at least one
+     * @param after a name before all of them; null for none
+     */
+    void addCounts(SortedMap<String, Long> counts, String after) {
+        forEachAmong(
+                counts::containsKey,
+                after,
+                counts.lastKey(),
+                name -> counts.merge(name, membersOf(name).getLongCardinality(), Long::sum));
+    }
+
+    private void forEachAmong(
+            Predicate<String> wanted, String after, String last, Consumer<String> each) {
         forEachMeasurement(
                 after,
                 name -> {
                     if (name.compareTo(last) > 0) {
                         return false;
                     }
-                    if (names.contains(name)) {
-                        Bitmaps.addTo(found, set.measurements().of(name));
+                    if (wanted.test(name)) {
+                        each.accept(name);
                     }
                     return true;
                 });

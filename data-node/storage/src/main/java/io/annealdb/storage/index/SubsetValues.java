@@ -1,6 +1,5 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.points.Page;
 import io.annealdb.points.TagFinder;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
@@ -32,24 +31,16 @@ final class SubsetValues {
     private final RoaringBitmap some;
     private final Set<String> wanted;
     private final TagValue after;
-    private final Page.Builder<TagValue> page;
+    private final FirstValues page;
 
     /** Those that are wanted and that the set has, sorted. */
     private final String[] tags;
 
-    /**
-     * @param after the last value of the page before; null for the first page
-     */
-    SubsetValues(
-            SeriesSet set,
-            RoaringBitmap some,
-            Set<String> wanted,
-            TagValue after,
-            Page.Builder<TagValue> page) {
+    SubsetValues(SeriesSet set, RoaringBitmap some, Set<String> wanted, FirstValues page) {
         this.set = set;
         this.some = some;
         this.wanted = wanted;
-        this.after = after;
+        this.after = page.after();
         this.page = page;
         this.tags = wanted.stream().filter(set.tags()::contains).sorted().toArray(String[]::new);
     }
@@ -71,6 +62,7 @@ final class SubsetValues {
                     }
                     if (name.compareTo(first) >= 0) {
                         add(name, valuesCost);
+                        page.endMeasurement();
                     }
                     return true;
                 };

@@ -60,9 +60,13 @@ public final class MergedNames extends IndexedNames {
         return index.catalog().select(predicate, visible, progress);
     }
 
+    @Override
+    protected void checkpoint() {
+        progress.run();
+    }
+
     /** All visible series that match, and perhaps others. */
     private RoaringBitmap visibleIn(HeldShard shard, SeriesPredicate predicate) {
-
         try (LocalView view = shard.viewOfSeries()) {
             view.setCheckpoint(progress);
             return view.hasDeletes() ? view.visible(predicate) : view.held();

@@ -87,7 +87,12 @@ class LargePostingsTest {
             for (var named : List.of(Optional.of("m3"), Optional.<String>empty())) {
                 assertThat(
                                 index.catalog()
-                                        .tagValues(some, named, Set.of("node"), Page.Wanted.all())
+                                        .tagValues(
+                                                some,
+                                                named,
+                                                Set.of("node"),
+                                                Page.Wanted.all(),
+                                                Long.MAX_VALUE)
                                         .names())
                         .containsExactlyInAnyOrderElementsOf(expected);
             }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -98,6 +100,44 @@ class ManyMetricsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1, 50000", "7, 3, 50000", "1, 4, 200"})
+    void theFirstValuesOfEachMeasurementComeWithFewOthers(int step, int first, long pageBytes) {
+        Set<String> tags = Set.of("pod", "l3");
+        List<TagValue> given = paged(every(step), tags, pageBytes, first);
+
+        assertThat(firstOfEach(given, first))
+                .isEqualTo(firstOfEach(valuesOf(every(step), tags), first));
+        if (pageBytes > 1_000) {
+            assertThat(given).as("of two files and the head").hasSizeLessThan(4 * first * METRICS);
+        }
+    }
+
+    private static List<TagValue> firstOfEach(List<TagValue> values, int count) {
+        Map<String, Integer> seen = new HashMap<>();
+        return values.stream()
+                .filter(value -> seen.merge(value.measurement(), 1, Integer::sum) <= count)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 301, 5_003})
+    void seriesAreCountedByMeasurement(int step) {
+        NavigableMap<String, Long> expected = new TreeMap<>();
+        for (int number : every(step)) {
+            expected.merge(keys.get(number).measurement(), 1L, Long::sum);
+        }
+        String second = expected.higherKey(expected.firstKey());
+
+        assertThat(index.catalog().seriesCounts(every(step), MeasurementRange.ALL))
+                .isEqualTo(expected);
+        assertThat(
+                        index.catalog()
+                                .seriesCounts(
+                                        every(step), new MeasurementRange(expected.firstKey(), 1)))
+                .isEqualTo(Map.of(second, expected.get(second)));
+    }
+
     @Test
     void aMeasurementThatIsNoUtf8HasItsValues() throws IOException {
         for (int pod = 0; pod < 20; pod++) {
@@ -133,6 +173,10 @@ class ManyMetricsTest {
     }
 
     private List<TagValue> paged(RoaringBitmap some, Set<String> tags) {
+        return paged(some, tags, 50_000, Long.MAX_VALUE);
+    }
+
+    private List<TagValue> paged(RoaringBitmap some, Set<String> tags, long bytes, long valuesMax) {
         List<TagValue> values = new ArrayList<>();
         Page<TagValue> page;
         do {
@@ -140,7 +184,11 @@ class ManyMetricsTest {
             page =
                     index.catalog()
                             .tagValues(
-                                    some, Optional.empty(), tags, new Page.Wanted<>(after, 50_000));
+                                    some,
+                                    Optional.empty(),
+                                    tags,
+                                    new Page.Wanted<>(after, bytes),
+                                    valuesMax);
             values.addAll(page.names());
         } while (page.more());
         return values;

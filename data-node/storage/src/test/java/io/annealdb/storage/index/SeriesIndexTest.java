@@ -357,7 +357,8 @@ class SeriesIndexTest {
                                         some,
                                         Optional.empty(),
                                         Set.of("host", "dc", "no"),
-                                        new Page.Wanted<>(last, 3_000));
+                                        new Page.Wanted<>(last, 3_000),
+                                        Long.MAX_VALUE);
                 listed.addAll(page.names());
             } while (page.more());
             assertThat(listed).containsExactlyElementsOf(values);
@@ -378,14 +379,25 @@ class SeriesIndexTest {
         assertThat(
                         index.catalog()
                                 .tagValues(
-                                        some, Optional.empty(), Set.of("host"), Page.Wanted.all())
+                                        some,
+                                        Optional.empty(),
+                                        Set.of("host"),
+                                        Page.Wanted.all(),
+                                        Long.MAX_VALUE)
                                 .names())
                 .containsExactly(
                         new TagValue("m0", "host", "h14"),
                         new TagValue("m0", "host", "h7"),
                         new TagValue("m5", "host", "h3001"));
         Page.Wanted<TagValue> second = new Page.Wanted<>(new TagValue("m0", "host", "h14"), 1);
-        assertThat(index.catalog().tagValues(some, Optional.empty(), Set.of("host"), second))
+        assertThat(
+                        index.catalog()
+                                .tagValues(
+                                        some,
+                                        Optional.empty(),
+                                        Set.of("host"),
+                                        second,
+                                        Long.MAX_VALUE))
                 .isEqualTo(new Page<>(List.of(new TagValue("m0", "host", "h7")), true));
     }
 
@@ -515,7 +527,12 @@ class SeriesIndexTest {
         tags.values().forEach(all::addAll);
         assertThat(
                         index.catalog()
-                                .tagValues(some, Optional.empty(), all, Page.Wanted.all())
+                                .tagValues(
+                                        some,
+                                        Optional.empty(),
+                                        all,
+                                        Page.Wanted.all(),
+                                        Long.MAX_VALUE)
                                 .names())
                 .hasSize(200 + 50)
                 .isSorted()

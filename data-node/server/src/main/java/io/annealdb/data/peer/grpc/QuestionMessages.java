@@ -22,6 +22,7 @@ import io.annealdb.proto.ScanCostProto;
 import io.annealdb.proto.SeriesSketchProto;
 import io.annealdb.proto.TagNames;
 import io.annealdb.proto.TagValuesQuestion;
+import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -75,6 +77,19 @@ final class QuestionMessages {
                             (names, out) -> out.addAllMeasurements(names),
                             (question, parts) ->
                                     ImmutableSortedSet.copyOf(parts.get(0).getMeasurementsList())),
+                    new Form<Question.SeriesCounts, SortedMap<String, Long>>(
+                            Question.SeriesCounts.class,
+                            null,
+                            false,
+                            (question, out) ->
+                                    encode(question.range(), out)
+                                            .setMeasurements(ReadMessages.encode(question.where()))
+                                            .setCountsSeries(true),
+                            QuestionMessages::seriesCounts,
+                            (counts, out) ->
+                                    out.addAllMeasurements(counts.keySet())
+                                            .addAllSeriesCounts(counts.values()),
+                            (question, parts) -> seriesCounts(parts.get(0))),
                     new Form<Question.TagKeys, SortedMap<String, SortedSet<String>>>(
                             Question.TagKeys.class,
                             QuestionCase.TAG_KEYS,
@@ -263,6 +278,9 @@ final class QuestionMessages {
         if (request.hasFewRows()) {
             return PlannedScanMessages.decode(request);
         }
+        if (request.getCountsSeries()) {
+            return seriesCounts(request);
+        }
         if (request.hasInTime()
                 && decode(request.getInTime().getNames()) instanceof Question.Names<?> names) {
             return new Question.InTime<>(
@@ -328,7 +346,8 @@ final class QuestionMessages {
         out.setTagValues(
                         TagValuesQuestion.newBuilder()
                                 .setSeries(ReadMessages.encode(question.where()))
-                                .addAllKeys(question.keys()))
+                                .addAllKeys(question.keys())
+                                .setValuesMax(question.valuesMax()))
                 .setBytesMax(question.wanted().bytesMax());
         TagValue after = question.wanted().after();
         if (after != null) {
@@ -341,12 +360,14 @@ final class QuestionMessages {
     }
 
     private static Question.TagValues tagValues(NamesRequest request) {
+        long valuesMax = request.getTagValues().getValuesMax();
         return new Question.TagValues(
                 ReadMessages.predicate(request.getTagValues().getSeries()),
                 Set.copyOf(request.getTagValues().getKeysList()),
                 wanted(
                         request,
-                        request.hasAfterValue() ? values(request.getAfterValue()).get(0) : null));
+                        request.hasAfterValue() ? values(request.getAfterValue()).get(0) : null),
+                valuesMax > 0 ? valuesMax : Long.MAX_VALUE);
     }
 
     private static void encode(Question.Series question, NamesRequest.Builder out) {
@@ -356,13 +377,41 @@ final class QuestionMessages {
         if (after != null) {
             out.setAfterSeries(UnsafeByteOperations.unsafeWrap(after.bytes()));
         }
+        question.groups()
+                .ifPresent(
+                        groups ->
+                                out.getFirstGroupsBuilder()
+                                        .addAllTags(groups.tags())
+                                        .setCount(groups.count()));
     }
 
     private static Question.Series series(NamesRequest request) {
         ByteString after = request.getAfterSeries();
         return new Question.Series(
                 ReadMessages.predicate(request.getSeries()),
-                wanted(request, after.isEmpty() ? null : key(after)));
+                wanted(request, after.isEmpty() ? null : key(after)),
+                request.hasFirstGroups()
+                        ? Optional.of(
+                                new FirstGroups.Spec(
+                                        request.getFirstGroups().getTagsList(),
+                                        request.getFirstGroups().getCount()))
+                        : Optional.empty());
+    }
+
+    private static Question.SeriesCounts seriesCounts(NamesRequest request) {
+        return new Question.SeriesCounts(
+                ReadMessages.predicate(request.getMeasurements()), range(request));
+    }
+
+    private static SortedMap<String, Long> seriesCounts(NamesReply reply) {
+        boolean counted = reply.getSeriesCountsCount() == reply.getMeasurementsCount();
+        SortedMap<String, Long> counts = new TreeMap<>();
+        for (int at = 0; at < reply.getMeasurementsCount(); at++) {
+            counts.put(
+                    reply.getMeasurements(at),
+                    counted ? reply.getSeriesCounts(at) : Question.SeriesCounts.UNKNOWN);
+        }
+        return counts;
     }
 
     /** An earlier release asks for all in one reply. */

@@ -16,6 +16,7 @@ import io.annealdb.points.TagValue;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.query.exec.Allowance;
+import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,16 @@ class QuestionMessagesTest {
                 new Question.Series(SOME, new Page.Wanted<>(KEY, 100)),
                 new Page<>(List.of(SeriesKey.ofCanonical("cpu,h=b")), false));
         travels(
+                new Question.Series(
+                        SOME,
+                        new Page.Wanted<>(null, 100),
+                        Optional.of(new FirstGroups.Spec(List.of("h", "r"), 3))),
+                new Page<>(List.of(KEY), false));
+        travels(
+                new Question.TagValues(SOME, Set.of("h"), new Page.Wanted<>(null, 100), 3),
+                new Page<>(List.of(VALUE), false));
+        travels(new Question.SeriesCounts(SOME, later), new TreeMap<>(Map.of("cpu", 3L, "m", 1L)));
+        travels(
                 new Question.Fields("cpu"),
                 Map.of("v", Set.of(FieldType.FLOAT, FieldType.INTEGER)));
         travels(
@@ -122,6 +133,19 @@ class QuestionMessagesTest {
                 .contains(Question.class.getPermittedSubclasses())
                 .contains(Question.OfColumns.class.getPermittedSubclasses())
                 .contains(Question.Names.class.getPermittedSubclasses());
+    }
+
+    @Test
+    void anEarlierReleaseAnswersWithMeasurementsWhoseCountsAreUnknown() {
+        Question.SeriesCounts question = new Question.SeriesCounts(SOME, MeasurementRange.ALL);
+        NamesRequest request = QuestionMessages.encode(new ShardId(7), question, false);
+        Question.Measurements understood =
+                (Question.Measurements)
+                        QuestionMessages.decode(request.toBuilder().clearCountsSeries().build());
+        NamesReply reply = QuestionMessages.encodeAnswer(understood, new TreeSet<>(Set.of("cpu")));
+
+        assertThat(QuestionMessages.decodeAnswer(question, List.of(reply)))
+                .isEqualTo(Map.of("cpu", Question.SeriesCounts.UNKNOWN));
     }
 
     private static Question.PlannedScan plannedScan(boolean tags) {

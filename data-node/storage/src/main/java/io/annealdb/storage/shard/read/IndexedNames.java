@@ -15,10 +15,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Names as the series index of a database has them, of the series that are visible. */
 public abstract class IndexedNames implements NameSource {
+    private static final int SERIES_A_CHECKPOINT = 1_024;
+
     private final SeriesIndex index;
 
     protected IndexedNames(SeriesIndex index) {
@@ -27,6 +30,9 @@ public abstract class IndexedNames implements NameSource {
 
     /** Numbers of the series that match and have a visible point; the caller's own. */
     public abstract RoaringBitmap visible(SeriesPredicate predicate);
+
+    /** Run now and then in long work; ends it by throwing. */
+    protected abstract void checkpoint();
 
     @Override
     public SortedSet<String> measurements(SeriesPredicate predicate) {
@@ -67,6 +73,28 @@ public abstract class IndexedNames implements NameSource {
     }
 
     @Override
+    public void forEachSeries(
+            SeriesPredicate predicate, SeriesKey after, Consumer<SeriesKey> each) {
+        int[] seen = {0};
+        index.catalog()
+                .forEachKey(
+                        visible(predicate),
+                        after,
+                        (key, id) -> {
+                            if (++seen[0] % SERIES_A_CHECKPOINT == 0) {
+                                checkpoint();
+                            }
+                            each.accept(key);
+                            return true;
+                        });
+    }
+
+    @Override
+    public SortedMap<String, Long> seriesCounts(SeriesPredicate predicate, MeasurementRange range) {
+        return index.catalog().seriesCounts(visible(predicate), range);
+    }
+
+    @Override
     public SeriesSketch count(SeriesPredicate predicate, boolean alone) {
         RoaringBitmap found = visible(predicate);
         if (alone) {
@@ -97,7 +125,17 @@ public abstract class IndexedNames implements NameSource {
     @Override
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
+        return firstTagValues(predicate, keys, wanted, Long.MAX_VALUE);
+    }
+
+    @Override
+    public Page<TagValue> firstTagValues(
+            SeriesPredicate predicate,
+            Set<String> keys,
+            Page.Wanted<TagValue> wanted,
+            long valuesMax) {
         return index.catalog()
-                .tagValues(visible(predicate), predicate.onlyMeasurement(), keys, wanted);
+                .tagValues(
+                        visible(predicate), predicate.onlyMeasurement(), keys, wanted, valuesMax);
     }
 }

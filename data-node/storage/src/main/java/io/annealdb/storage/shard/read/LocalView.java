@@ -199,6 +199,11 @@ public final class LocalView extends IndexedNames implements ShardView {
             }
 
             @Override
+            protected void checkpoint() {
+                checkpoint.run();
+            }
+
+            @Override
             protected boolean knowsVisibleCheaply() {
                 return false;
             }
@@ -210,6 +215,11 @@ public final class LocalView extends IndexedNames implements ShardView {
                         measurements(predicate, range), range, LocalView.this::fields);
             }
         };
+    }
+
+    @Override
+    protected void checkpoint() {
+        checkpoint.run();
     }
 
     @Override

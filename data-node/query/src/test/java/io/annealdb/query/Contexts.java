@@ -25,6 +25,11 @@ final class Contexts {
         return new QueryContext("db", null, Answer.NOW, QueryLimits.NONE, () -> false, room, notes);
     }
 
+    /** Of one that lists all its series, as {@code max-select-series} has it. */
+    static QueryContext countingSeries() {
+        return alone("db", null, Answer.NOW, new QueryLimits(0, Integer.MAX_VALUE, 0), () -> false);
+    }
+
     /** Of a statement that runs alone. */
     static QueryContext alone(
             String database,

@@ -21,8 +21,9 @@ class ManyShardGroupsTest {
     private static final long SMALL_SHARE = 64 << 10;
 
     /** Its groups are listed for the SLIMIT, and then read one after the other. */
+    /** The slice is too long to be picked first, so its groups are listed. */
     private static final String ONE_BY_ONE =
-            "SELECT difference(f), difference(g) FROM m GROUP BY h SLIMIT 1000";
+            "SELECT difference(f), difference(g) FROM m GROUP BY h SLIMIT 10000";
 
     /** Host 5 has twenty times the rows of the others; g is in the third shard group alone. */
     private static FakeCluster cluster(long groupNs) {
@@ -242,7 +243,7 @@ class ManyShardGroupsTest {
         for (int row = 0; row < 3 * 11_000; row++) { // more in each shard than a short read takes
             cluster.write("db", "m,h=h" + row % 100 + " f=1,g=2 " + row / 11);
         }
-        assertThat(scans(cluster, ONE_BY_ONE.replace(" SLIMIT 1000", "")))
+        assertThat(scans(cluster, ONE_BY_ONE.replace(" SLIMIT 10000", "")))
                 .as("together")
                 .isEqualTo(3);
         assertThat(scans(cluster, ONE_BY_ONE)).isEqualTo(100 * 3);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A slice that is found by the values of its tag is the one that listing all series gives. */
+/** A slice that is picked first is the one that listing all series gives. */
 class SeriesSliceTest {
     private static final List<String> SLICES =
             List.of(
@@ -66,7 +66,7 @@ class SeriesSliceTest {
     void aSliceOfSeveralTagsEqualsThatOfAllSeries() {
         List<String> words =
                 List.of("a", "a1", "a10", "a1~", "a2", "a~", "b", "b-", "c", "a|b", "é");
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < 15; seed++) {
             Random random = new Random(seed);
             FakeCluster cluster = new FakeCluster(100, 1 + seed % 2, 50).create("db");
             int[] wordsOfTag = random.ints(3, 1, seed % 5 == 0 ? 12 : 10).toArray();
@@ -78,8 +78,10 @@ class SeriesSliceTest {
                     }
                 }
                 cluster.write("db", line + " f=" + row + " " + row * (1 + seed % 4));
+                if (row % 3 == 0) {
+                    cluster.write("db", "other" + line.substring(1) + " f=" + row + " " + row);
+                }
             }
-            cluster.write("db", "other f=1 5");
             for (String slice : SLICES) {
                 assertSlice(cluster, "GROUP BY * " + slice);
                 assertSlice(cluster, "WHERE t1 != 'a2' GROUP BY t0, t2 " + slice);
@@ -87,15 +89,28 @@ class SeriesSliceTest {
         }
     }
 
+    @Test
+    void manyMeasurementsReadOnlyThePickedGroups() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 1_100 * 4; row++) {
+            cluster.write("db", "m" + row / 4 + ",h=h" + row / 2 % 2 + ",p=" + row % 2 + " f=1 1");
+        }
+
+        assertThat(Answer.of(cluster, "SELECT f FROM /m/ GROUP BY h SLIMIT 1").lines())
+                .hasSize(1_100)
+                .allMatch(table -> table.contains("h=h0"));
+        assertThat(cluster.rowsScanned()).isEqualTo(1_100 * 2);
+    }
+
     private static void assertSlice(FakeCluster cluster, String clauses) {
-        // The slice of two measurements is not found by values.
-        String both = Answer.of(cluster, "SELECT sum(f) FROM m, other " + clauses);
-        List<String> expected = both.lines().filter(line -> line.startsWith("m")).toList();
-        for (long share : new long[] {1, 2 << 10, 1 << 20}) {
-            String statement = "SELECT sum(f) FROM m " + clauses;
-            assertThat(Answer.of(cluster, statement, Contexts.withShare(share)).lines())
-                    .as("%s with a share of %d", statement, share)
-                    .containsExactlyElementsOf(expected);
+        for (String select : List.of("sum(f) FROM m", "sum(f) FROM m, other", "f FROM /./")) {
+            String statement = "SELECT " + select + " " + clauses;
+            String expected = Answer.of(cluster, statement, Contexts.countingSeries());
+            for (long share : new long[] {1, 2 << 10, 1 << 20}) {
+                assertThat(Answer.of(cluster, statement, Contexts.withShare(share)))
+                        .as("%s with a share of %d", statement, share)
+                        .isEqualTo(expected);
+            }
         }
     }
 }

@@ -2,7 +2,9 @@ package io.annealdb.query.rows;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.exec.GroupKey;
@@ -19,12 +21,17 @@ import java.util.function.Predicate;
 /**
  * The groups that {@link SeriesLimits} leave of a statement.
  *
- * @param listed empty if memory has no room for them
- * @param shown whether a group is one of them
+ * @param listed empty if they are picked, or memory has no room for them
+ * @param shown whether a group of the {@link #narrowed} reads is one of them
+ * @param picked their series, if these were found without a list of all
  */
-public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> shown) {
+public record GroupChoice(
+        Optional<SeriesGroups> listed,
+        Predicate<GroupKey> shown,
+        Optional<SeriesPredicate> picked) {
     /** Of a statement without such limits. */
-    public static final GroupChoice ALL = new GroupChoice(Optional.empty(), group -> true);
+    public static final GroupChoice ALL =
+            new GroupChoice(Optional.empty(), group -> true, Optional.empty());
 
     /**
      * @param shards in which the reads are, those of subqueries aside
@@ -37,6 +44,14 @@ public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> sho
             QueryContext context) {
         SeriesLimits limits = SeriesLimits.of(bound, context);
         List<String> tags = SeriesGroups.sortedDimensions(bound);
+        if (limits.slices() && !limits.counts()) {
+            Optional<SeriesPredicate> picked =
+                    new SlicePicker(limits.start(), limits.end(), tags)
+                            .pick(reads, shards, SeriesPages.pageBytes(context));
+            if (picked.isPresent()) {
+                return new GroupChoice(Optional.empty(), ALL.shown, picked);
+            }
+        }
         Optional<SeriesGroups> few =
                 SeriesGroups.ifFew(
                         held -> new SeriesGroups(reads, tags, limits, null, shards, held),
@@ -64,16 +79,23 @@ public record GroupChoice(Optional<SeriesGroups> listed, Predicate<GroupKey> sho
                             bound,
                             context);
         }
-        return few.isPresent() ? of(few.get()) : new GroupChoice(few, slice.get());
+        return few.isPresent()
+                ? of(few.get())
+                : new GroupChoice(few, slice.get(), Optional.empty());
     }
 
     private static GroupChoice of(SeriesGroups listed) {
-        return new GroupChoice(Optional.of(listed), listed.keys()::contains);
+        return new GroupChoice(Optional.of(listed), listed.keys()::contains, Optional.empty());
+    }
+
+    /** Some reads, of only the series that are picked. */
+    public List<MeasurementRead> narrowed(List<MeasurementRead> reads) {
+        return picked.isEmpty() ? reads : Each.map(reads, read -> read.among(picked.get()));
     }
 
     /** Of some groups those that are shown. */
     public Iterator<GroupKey> filter(Iterator<GroupKey> groups) {
-        return this == ALL ? groups : Iterators.filter(groups, shown::test);
+        return shown == ALL.shown ? groups : Iterators.filter(groups, shown::test);
     }
 
     /** Counts the series and finds the slice, as far as the limits want either, in one pass. */

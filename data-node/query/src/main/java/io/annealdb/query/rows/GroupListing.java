@@ -3,7 +3,6 @@ package io.annealdb.query.rows;
 import com.google.common.primitives.Ints;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.HeldBytes;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -17,7 +16,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -69,18 +67,11 @@ final class GroupListing {
     }
 
     /**
-     * @param picked the series of the slice's groups, if these are known: no others are listed
      * @throws QueryException if there are more series than the limits allow
      */
-    Map<GroupKey, List<Part>> list(
-            List<MeasurementRead> reads, Optional<SeriesPredicate> picked, OpenShards shards) {
+    Map<GroupKey, List<Part>> list(List<MeasurementRead> reads, OpenShards shards) {
         for (MeasurementRead read : reads) {
-            SeriesPages pages =
-                    new SeriesPages(
-                            picked.map(read::among).orElse(read),
-                            picked.isPresent() ? SeriesPages.Purpose.PICKED : purpose(read),
-                            shards,
-                            context);
+            SeriesPages pages = new SeriesPages(read, purpose(read), shards, context);
             for (SeriesSource source : read.sources()) {
                 if (!(source instanceof FetchedRows fetched && fetched.isEmpty())) {
                     add(read, source, pages);
@@ -88,7 +79,7 @@ final class GroupListing {
             }
         }
         limits.check(seen.size());
-        if (limits.slices() && picked.isEmpty()) {
+        if (limits.slices()) {
             keepSlice(groups, limits.start(), GroupListing::heapBytesOfParts);
         }
         return groups;

@@ -94,6 +94,7 @@ public final class MeasurementRead {
         this.ranges = of.ranges;
         this.select = of.select;
         this.budget = of.budget;
+        this.picked = of.picked;
     }
 
     /**
@@ -189,7 +190,6 @@ public final class MeasurementRead {
         other.reader = reader;
         other.picker = picker;
         other.everyRow = everyRow;
-        other.picked = picked;
         other.ranking = ranking;
         other.seriesRowsMax = seriesRowsMax;
         return other;

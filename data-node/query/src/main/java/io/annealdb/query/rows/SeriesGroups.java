@@ -53,9 +53,6 @@ public final class SeriesGroups {
     /** Whether these are only some of the groups that the reads have. */
     private final boolean chosen;
 
-    /** The series of the slice's groups, where these were found first. */
-    private final Optional<SeriesPredicate> picked;
-
     /**
      * All groups, whatever {@link SeriesLimits} say.
      *
@@ -84,18 +81,12 @@ public final class SeriesGroups {
             QueryContext context) {
         this.reads = reads;
         this.chosen = limits.slices() || wanted != null;
-        this.picked =
-                limits.slices() && !limits.counts()
-                        ? new SlicePicker(limits.start(), limits.end(), tags)
-                                .pick(reads, shards, SeriesPages.pageBytes(context))
-                        : Optional.empty();
-        this.groups = new GroupListing(tags, limits, wanted, context).list(reads, picked, shards);
+        this.groups = new GroupListing(tags, limits, wanted, context).list(reads, shards);
     }
 
     private SeriesGroups(MeasurementRead read, Map<GroupKey, List<Part>> groups) {
         this.reads = List.of(read);
         this.chosen = false;
-        this.picked = Optional.empty();
         this.groups = groups;
     }
 
@@ -174,7 +165,7 @@ public final class SeriesGroups {
         return chosen && !read.ofSubquery() ? named().map(read::among).orElse(read) : read;
     }
 
-    /** The series of these groups by their keys, else by their tags; empty if both are too many. */
+    /** The series of these groups by their keys; empty if they are too many. */
     private Optional<SeriesPredicate> named() {
         Set<SeriesKey> named = new HashSet<>();
         long keyBytes = 0;
@@ -186,7 +177,7 @@ public final class SeriesGroups {
                 if (!part.isFew()
                         || named.size() > SLICE_NAMED_MAX
                         || keyBytes > SlicePicker.TEXT_BYTES_MAX) {
-                    return picked;
+                    return Optional.empty();
                 }
             }
         }

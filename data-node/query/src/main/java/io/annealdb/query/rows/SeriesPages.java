@@ -30,16 +30,8 @@ final class SeriesPages {
         /** Limits, which count all series of the shards, as InfluxDB's do. */
         LIMITS,
         /** The same before a short read of some groups, which checks what is assumed. */
-        SLICE,
-        /**
-         * Of groups that are picked already: a short first page as for a slice, the rest as for
-         * rows.
-         */
-        PICKED
+        SLICE
     }
-
-    /** A plan assumes no more names than that. */
-    private static final long PICKED_BYTES_MAX = 512 << 10;
 
     /** Of the names that a shard gives of one group: about a hundred. */
     private static final long ONE_GROUP_BYTES_MAX = 16 << 10;
@@ -68,11 +60,6 @@ final class SeriesPages {
         long bytes = Math.max(1, pageBytes(context) / Math.max(1, stored.size()));
         switch (purpose) {
             case SLICE -> shards.firstPages(stored, question(null, bytes), firstPages::put);
-            case PICKED ->
-                    shards.firstPages(
-                            stored,
-                            question(null, Math.min(bytes, PICKED_BYTES_MAX)),
-                            firstPages::put);
             case ONE_GROUP -> {
                 askFirstPages(stored, Math.min(bytes, ONE_GROUP_BYTES_MAX));
                 count(Each.filter(stored, shard -> firstPages.get(shard).more()));

@@ -70,6 +70,11 @@ final class AggregateReads {
         this.reads = MeasurementRead.each(reads, read -> read.wanting(wanted), context);
     }
 
+    /** The same out of other reads. */
+    AggregateReads of(List<MeasurementRead> others) {
+        return new AggregateReads(bound, calls, others, shards, mayInline, context);
+    }
+
     /** They give the arguments of the calls, then the fields beside these. */
     List<MeasurementRead> reads() {
         return reads;

@@ -36,15 +36,15 @@ final class CallSelect extends SelectRun {
     /** More groups are not read one by one: each asks all shards several times. */
     private static final int CUT_MAX = 1_000;
 
-    private final List<MeasurementRead> reads;
     private final List<CallSpec.Aggregate> kept;
-    private final AggregateReads aggregates;
     private final OpenShards shards;
     private final ShardTotals asked;
     private final boolean within;
     private final List<String> tags; // that groups are told apart by, sorted
     private final Supplier<Optional<NumericSelect>> numeric;
     private BoundSelect bound;
+    private AggregateReads aggregates;
+    private List<MeasurementRead> reads; // those of the aggregates
 
     private GroupTotals totals; // null without aggregates, and where they are read in parts
     private Map<Long, GroupTotals> shorterTotals = Map.of(); // by lookback
@@ -112,6 +112,10 @@ final class CallSelect extends SelectRun {
         GroupChoice choice = choose(reads, shards);
         if (choice.listed().isPresent()) {
             return ofListed(choice.listed().get(), choice);
+        }
+        if (choice.picked().isPresent()) {
+            aggregates = aggregates.of(choice.narrowed(reads));
+            reads = aggregates.reads();
         }
         return Iterables.any(bound.calls(), CallSelect::readsStored)
                 ? ofStoredValues(choice)

@@ -121,7 +121,7 @@ final class StoredSelect extends SelectRun {
         if (choice.listed().isPresent()) {
             together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
         } else {
-            together = together();
+            together = choice.narrowed(together());
             if (areInBatches(together)) {
                 return stored.beginInBatches(together, plain, shards);
             }

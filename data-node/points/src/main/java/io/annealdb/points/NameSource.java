@@ -21,14 +21,9 @@ public interface NameSource {
     /** Series of which a point is visible. */
     Page<SeriesKey> series(SeriesPredicate predicate, Page.Wanted<SeriesKey> wanted);
 
-    /**
-     * The same in one pass and in any order, each once.
-     *
-     * @param after series up to this one may be left out; null for none
-     */
-    default void forEachSeries(
-            SeriesPredicate predicate, SeriesKey after, Consumer<SeriesKey> each) {
-        Page.forEach(wanted -> series(predicate, wanted), after, each);
+    /** The same in one pass and in any order, each once. */
+    default void forEachSeries(SeriesPredicate predicate, Consumer<SeriesKey> each) {
+        Page.forEach(wanted -> series(predicate, wanted), each);
     }
 
     /**
@@ -47,7 +42,7 @@ public interface NameSource {
     default SortedMap<String, Long> seriesCounts(
             SeriesPredicate predicate, MeasurementRange range) {
         SortedMap<String, Long> counts = new TreeMap<>();
-        forEachSeries(predicate, null, series -> counts.merge(series.measurement(), 1L, Long::sum));
+        forEachSeries(predicate, series -> counts.merge(series.measurement(), 1L, Long::sum));
         return counts;
     }
 

@@ -29,14 +29,10 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
         return new Page<T>(List.of(), false);
     }
 
-    /**
-     * Goes through a list page by page.
-     *
-     * @param after null to begin with the first name
-     */
+    /** Goes through a list page by page. */
     public static <T extends Name<T>> void forEach(
-            Function<Wanted<T>, Page<T>> list, T after, Consumer<T> each) {
-        Page<T> page = list.apply(new Wanted<>(after, PAGE_BYTES));
+            Function<Wanted<T>, Page<T>> list, Consumer<T> each) {
+        Page<T> page = list.apply(new Wanted<>(null, PAGE_BYTES));
         page.names.forEach(each);
         while (page.more) {
             page = list.apply(new Wanted<>(page.names.get(page.names.size() - 1), PAGE_BYTES));

@@ -48,7 +48,7 @@ public final class SeriesSketch {
     /** Of all series that a place gives page by page. */
     public static SeriesSketch of(Function<Page.Wanted<SeriesKey>, Page<SeriesKey>> place) {
         SeriesSketch sketch = new SeriesSketch();
-        Page.forEach(place, null, sketch::add);
+        Page.forEach(place, sketch::add);
         return sketch;
     }
 

@@ -214,6 +214,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::questions).sum();
     }
 
+    int passes() {
+        return shards().mapToInt(FakeShard::passes).sum();
+    }
+
     int widestScan() {
         return shards().mapToInt(FakeShard::widestScan).max().orElse(0);
     }

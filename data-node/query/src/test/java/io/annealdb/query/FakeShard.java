@@ -40,6 +40,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A shard in memory. Runs are kept short, so that queries meet their seams. */
@@ -58,6 +59,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int openScans;
     private int totals;
     private int questions;
+    private int passes;
     private int widestScan;
 
     FakeShard(long id, TimeRange times, int runLength) {
@@ -274,6 +276,17 @@ final class FakeShard implements ShardSource, ShardContent {
         Page.Builder<SeriesKey> page = new Page.Builder<>(shortened(wanted));
         series(where).forEach(page::add);
         return page.build();
+    }
+
+    @Override
+    public void forEachSeries(SeriesPredicate where, Consumer<SeriesKey> each) {
+        passes++;
+        series(where).forEach(each);
+    }
+
+    /** How often all series that match were gone through. */
+    int passes() {
+        return passes;
     }
 
     private static <T extends Page.Name<T>> Page.Wanted<T> shortened(Page.Wanted<T> wanted) {

@@ -102,6 +102,18 @@ class SeriesSliceTest {
         assertThat(cluster.rowsScanned()).isEqualTo(1_100 * 2);
     }
 
+    @Test
+    void firstGroupsOfSeveralPagesTakeOnePass() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 400; row++) {
+            cluster.write("db", "m" + row % 2 + ",h=h" + row + " f=1 1");
+        }
+        String statement = "SELECT f FROM /m/ GROUP BY h SLIMIT 20";
+
+        assertThat(Answer.of(cluster, statement, Contexts.withShare(2 << 10)).lines()).hasSize(40);
+        assertThat(cluster.passes()).isEqualTo(1);
+    }
+
     private static void assertSlice(FakeCluster cluster, String clauses) {
         for (String select : List.of("sum(f) FROM m", "sum(f) FROM m, other", "f FROM /./")) {
             String statement = "SELECT " + select + " " + clauses;

@@ -55,18 +55,11 @@ public final class FirstGroups {
         this.text = new PickingText(spec.tags);
     }
 
-    /** The series that stand for the first groups among those from where a page begins. */
+    /** Of the series that stand for the first groups. Each page is a pass over all that match. */
     static Page<SeriesKey> page(
             Spec spec, NameSource names, SeriesPredicate where, Page.Wanted<SeriesKey> wanted) {
         FirstGroups first = new FirstGroups(spec);
-        names.forEachSeries(
-                where,
-                wanted.after(),
-                series -> {
-                    if (!wanted.isBefore(series)) {
-                        first.add(series);
-                    }
-                });
+        names.forEachSeries(where, first::add);
         Page.Builder<SeriesKey> page = new Page.Builder<>(wanted);
         for (OfMeasurement one : first.measurements.values()) {
             one.groups.values().forEach(members -> members.forEach(page::add));
@@ -82,6 +75,9 @@ public final class FirstGroups {
             return;
         }
         GroupKey group = groupOf.apply(series);
+        if (of.last != null && GroupKey.PICKING.compare(group, of.groups.lastKey()) > 0) {
+            return;
+        }
         List<SeriesKey> members = of.groups.get(group);
         if (members == null) {
             of.groups.put(group, new ArrayList<>(List.of(series)));

@@ -78,7 +78,7 @@ public sealed interface Question<A> {
         A withColumns(A answer, MeasurementColumns columns);
     }
 
-    /** About names; of several shards the answer is the union of theirs. */
+    /** About names; of several shards the answer is about the union of theirs. */
     sealed interface Names<A> extends Question<A> {
         A answer(NameSource names);
 

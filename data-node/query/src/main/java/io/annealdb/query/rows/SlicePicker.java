@@ -12,6 +12,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class SlicePicker {
      * The series of the picked groups; once.
      *
      * @param pageBytes heap for names that are being listed
-     * @return empty where asking first does not pay, or the groups are too many to be named
+     * @return empty for a subquery, an empty slice, or groups that are too many to be named
      */
     Optional<SeriesPredicate> pick(List<MeasurementRead> reads, OpenShards shards, long pageBytes) {
         if (end == start || !Iterables.all(reads, SlicePicker::isOfShards)) {
@@ -119,12 +120,16 @@ final class SlicePicker {
         return Each.map(read.sources(), ShardSource.class::cast);
     }
 
+    /**
+     * After the first page all series are listed: a node would pass over all of them for each page
+     * of its first groups, and one of an earlier release gives many pages.
+     */
     private void list(MeasurementRead read, OpenShards shards, long pageBytes) {
-        SeriesKey after = null;
-        do {
-            Page<SeriesKey> page = addPage(read, shards, after, pageBytes, Optional.of(wanted));
-            after = page.more() ? Iterables.getLast(page.names()) : null;
-        } while (after != null);
+        Page<SeriesKey> page = addPage(read, shards, null, pageBytes, Optional.of(wanted));
+        while (page.more()) {
+            SeriesKey after = Iterables.getLast(page.names());
+            page = addPage(read, shards, after, pageBytes, Optional.empty());
+        }
     }
 
     /**
@@ -161,7 +166,7 @@ final class SlicePicker {
                     measurements
                             .computeIfAbsent(group.withMeasurement(""), values -> new ArrayList<>())
                             .add(new SeriesPredicate.MeasurementIs(group.measurement()));
-                    bytes += group.measurement().length();
+                    bytes += group.measurement().getBytes(StandardCharsets.UTF_8).length;
                 }
             }
         }

@@ -85,10 +85,12 @@ public final class Cardinalities {
     }
 
     private Optional<DistinctTexts> ifAllKnown(Iterator<Map.Entry<String, Long>> measurements) {
-        DistinctTexts counts = new DistinctTexts(context);
+        QueryContext attempt = context.part();
+        DistinctTexts counts = new DistinctTexts(attempt);
         while (measurements.hasNext()) {
             Map.Entry<String, Long> each = measurements.next();
             if (each.getValue() == Question.SeriesCounts.UNKNOWN) {
+                attempt.room().close();
                 return Optional.empty();
             }
             counts.add(each.getKey().getBytes(StandardCharsets.UTF_8), each.getValue());

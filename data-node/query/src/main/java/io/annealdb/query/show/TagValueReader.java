@@ -62,13 +62,18 @@ final class TagValueReader {
                                         series -> addMatching(series, keys, valued, found)));
     }
 
-    /** A series that has a tag named {@code value} is compared by that. */
+    /**
+     * A series that has a tag named {@code value} is compared by that. Those without the key are
+     * left out, or a negation would have all series checked for their times, once for each key.
+     */
     private static SeriesPredicate withValueOf(String key, SeriesPredicate valued) {
         SeriesPredicate hasNone = new SeriesPredicate.TagIs(VALUE, "");
+        SeriesPredicate hasKey = new SeriesPredicate.Not(new SeriesPredicate.TagIs(key, ""));
         return new SeriesPredicate.Any(
                 List.of(
-                        new SeriesPredicate.All(List.of(new SeriesPredicate.Not(hasNone), valued)),
-                        new SeriesPredicate.All(List.of(hasNone, renamed(valued, key)))));
+                        new SeriesPredicate.All(
+                                List.of(new SeriesPredicate.Not(hasNone), hasKey, valued)),
+                        new SeriesPredicate.All(List.of(hasNone, hasKey, renamed(valued, key)))));
     }
 
     /** Compares a tag in place of {@code value}. */

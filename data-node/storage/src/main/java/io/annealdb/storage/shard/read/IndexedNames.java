@@ -73,19 +73,16 @@ public abstract class IndexedNames implements NameSource {
     }
 
     @Override
-    public void forEachSeries(
-            SeriesPredicate predicate, SeriesKey after, Consumer<SeriesKey> each) {
+    public void forEachSeries(SeriesPredicate predicate, Consumer<SeriesKey> each) {
         int[] seen = {0};
         index.catalog()
                 .forEachKey(
                         visible(predicate),
-                        after,
                         (key, id) -> {
                             if (++seen[0] % SERIES_A_CHECKPOINT == 0) {
                                 checkpoint();
                             }
                             each.accept(key);
-                            return true;
                         });
     }
 

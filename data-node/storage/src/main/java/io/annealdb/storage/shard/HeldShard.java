@@ -1,19 +1,11 @@
 package io.annealdb.storage.shard;
 
 import io.annealdb.points.Delete;
-import io.annealdb.points.Rows;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellSet;
-import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
-import io.annealdb.storage.FileIntake;
-import io.annealdb.storage.Forgetting;
-import io.annealdb.storage.FreshOutcome;
-import io.annealdb.storage.LateOutcome;
-import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.Settling;
-import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardHealth;
 import io.annealdb.storage.ShardScrub;
 import io.annealdb.storage.ShardSpec;
@@ -40,7 +32,7 @@ import org.roaringbitmap.RoaringBitmap;
  * whoever asks for more than {@link Rest} tells opens it. Its monitor is taken before any lock of
  * the {@link LocalShard}.
  */
-public final class HeldShard implements Shard {
+public final class HeldShard extends ForwardingShard {
     /** Opens the shard, and is notified when it is closed. */
     public interface Opener {
         LocalShard open(ShardSpec spec, ShardOpening opening) throws IOException;
@@ -49,14 +41,6 @@ public final class HeldShard implements Shard {
         void opened(LocalShard shard);
 
         void closed(LocalShard shard);
-    }
-
-    interface Use<T> {
-        T of(LocalShard shard) throws IOException;
-    }
-
-    interface Work {
-        void on(LocalShard shard) throws IOException;
     }
 
     private final ShardSpec spec;
@@ -126,6 +110,7 @@ public final class HeldShard implements Shard {
         users--;
     }
 
+    @Override
     <T> T use(Use<T> use) throws IOException {
         return use(use, true);
     }
@@ -139,7 +124,7 @@ public final class HeldShard implements Shard {
         }
     }
 
-    /** What the node itself asks every shard now and then: no reason to keep files open. */
+    @Override
     <T> T look(Use<T> use) throws IOException {
         return use(use, false);
     }
@@ -165,6 +150,7 @@ public final class HeldShard implements Shard {
                 });
     }
 
+    @Override
     void work(Work work) throws IOException {
         LocalShard shard = enter(true);
         try {
@@ -427,53 +413,8 @@ public final class HeldShard implements Shard {
     }
 
     @Override
-    public void markIncomplete(String why) throws IOException {
-        work(shard -> shard.markIncomplete(why));
-    }
-
-    @Override
-    public boolean markWhole(int losses) throws IOException {
-        return use(shard -> shard.markWhole(losses));
-    }
-
-    @Override
     public int losses() {
         return condition.losses();
-    }
-
-    @Override
-    public List<FreshOutcome> writeFresh(List<Rows> fresh) throws IOException {
-        return use(shard -> shard.writeFresh(fresh));
-    }
-
-    @Override
-    public void store(Rows rows) throws IOException {
-        work(shard -> shard.store(rows));
-    }
-
-    @Override
-    public Rows storeUnsettled(Rows rows) throws IOException {
-        return use(shard -> shard.storeUnsettled(rows));
-    }
-
-    @Override
-    public LateOutcome storeLate(Rows rows) throws IOException {
-        return use(shard -> shard.storeLate(rows));
-    }
-
-    @Override
-    public FreshOutcome deleteFresh(Delete delete) throws IOException {
-        return use(shard -> shard.deleteFresh(delete));
-    }
-
-    @Override
-    public void store(Delete delete) throws IOException {
-        work(shard -> shard.store(delete));
-    }
-
-    @Override
-    public LateOutcome storeLate(Delete delete) throws IOException {
-        return use(shard -> shard.storeLate(delete));
     }
 
     @Override
@@ -503,11 +444,6 @@ public final class HeldShard implements Shard {
     public boolean awaitReadable(Duration timeout) {
         LocalShard shard = open;
         return shard == null || shard.awaitReadable(timeout);
-    }
-
-    @Override
-    public DigestGrid digest() throws IOException {
-        return use(LocalShard::digest);
     }
 
     @Override
@@ -542,36 +478,11 @@ public final class HeldShard implements Shard {
     }
 
     @Override
-    public Optional<ShardRoot> rootAt(long hlc) throws IOException {
-        return look(shard -> shard.rootAt(hlc));
-    }
-
-    @Override
     public void flush() throws IOException {
         keepHealthIfRefused();
         if (isOpen()) {
             work(LocalShard::flush);
         }
-    }
-
-    @Override
-    public void compactFully() throws IOException {
-        work(LocalShard::compactFully);
-    }
-
-    @Override
-    public Forgetting forgetting(int witnesses) throws IOException {
-        return use(shard -> shard.forgetting(witnesses));
-    }
-
-    @Override
-    public PinnedFiles pinFiles() throws IOException {
-        return use(LocalShard::pinFiles);
-    }
-
-    @Override
-    public FileIntake receiveFiles() throws IOException {
-        return use(LocalShard::receiveFiles);
     }
 
     @Override

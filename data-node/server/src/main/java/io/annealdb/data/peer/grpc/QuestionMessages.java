@@ -1,8 +1,6 @@
 package io.annealdb.data.peer.grpc;
 
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementRange;
@@ -21,8 +19,6 @@ import io.annealdb.proto.NamesRequest.QuestionCase;
 import io.annealdb.proto.ScanCostProto;
 import io.annealdb.proto.SeriesSketchProto;
 import io.annealdb.proto.TagNames;
-import io.annealdb.proto.TagValuesQuestion;
-import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,7 +27,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,7 +35,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Questions and their answers as messages, in a form for each kind; totals have their own call. */
 final class QuestionMessages {
@@ -107,30 +101,18 @@ final class QuestionMessages {
                             Question.TagValues.class,
                             QuestionCase.TAG_VALUES,
                             true,
-                            QuestionMessages::encode,
-                            QuestionMessages::tagValues,
-                            QuestionMessages::encodeValues,
-                            (question, parts) ->
-                                    page(
-                                            question.wanted(),
-                                            parts,
-                                            part ->
-                                                    part.getTagsList().stream()
-                                                            .flatMap(tag -> values(tag).stream()))),
+                            PageMessages::encode,
+                            PageMessages::tagValues,
+                            PageMessages::encodeValues,
+                            PageMessages::decodeValues),
                     new Form<Question.Series, Page<SeriesKey>>(
                             Question.Series.class,
                             QuestionCase.SERIES,
                             true,
-                            QuestionMessages::encode,
-                            QuestionMessages::series,
-                            QuestionMessages::encodeSeries,
-                            (question, parts) ->
-                                    page(
-                                            question.wanted(),
-                                            parts,
-                                            part ->
-                                                    part.getSeriesList().stream()
-                                                            .map(QuestionMessages::key))),
+                            PageMessages::encode,
+                            PageMessages::series,
+                            PageMessages::encodeSeries,
+                            PageMessages::decodeSeries),
                     new Form<Question.Fields, Map<String, Set<FieldType>>>(
                             Question.Fields.class,
                             QuestionCase.FIELDS_OF,
@@ -342,62 +324,6 @@ final class QuestionMessages {
                 : MeasurementRange.ALL;
     }
 
-    private static void encode(Question.TagValues question, NamesRequest.Builder out) {
-        out.setTagValues(
-                        TagValuesQuestion.newBuilder()
-                                .setSeries(ReadMessages.encode(question.where()))
-                                .addAllKeys(question.keys())
-                                .setValuesMax(question.valuesMax()))
-                .setBytesMax(question.wanted().bytesMax());
-        TagValue after = question.wanted().after();
-        if (after != null) {
-            out.setAfterValue(
-                    TagNames.newBuilder()
-                            .setMeasurement(after.measurement())
-                            .setKey(after.key())
-                            .addNames(after.value()));
-        }
-    }
-
-    private static Question.TagValues tagValues(NamesRequest request) {
-        long valuesMax = request.getTagValues().getValuesMax();
-        return new Question.TagValues(
-                ReadMessages.predicate(request.getTagValues().getSeries()),
-                Set.copyOf(request.getTagValues().getKeysList()),
-                wanted(
-                        request,
-                        request.hasAfterValue() ? values(request.getAfterValue()).get(0) : null),
-                valuesMax > 0 ? valuesMax : Long.MAX_VALUE);
-    }
-
-    private static void encode(Question.Series question, NamesRequest.Builder out) {
-        out.setSeries(ReadMessages.encode(question.where()))
-                .setBytesMax(question.wanted().bytesMax());
-        SeriesKey after = question.wanted().after();
-        if (after != null) {
-            out.setAfterSeries(UnsafeByteOperations.unsafeWrap(after.bytes()));
-        }
-        question.groups()
-                .ifPresent(
-                        groups ->
-                                out.getFirstGroupsBuilder()
-                                        .addAllTags(groups.tags())
-                                        .setCount(groups.count()));
-    }
-
-    private static Question.Series series(NamesRequest request) {
-        ByteString after = request.getAfterSeries();
-        return new Question.Series(
-                ReadMessages.predicate(request.getSeries()),
-                wanted(request, after.isEmpty() ? null : key(after)),
-                request.hasFirstGroups()
-                        ? Optional.of(
-                                new FirstGroups.Spec(
-                                        request.getFirstGroups().getTagsList(),
-                                        request.getFirstGroups().getCount()))
-                        : Optional.empty());
-    }
-
     private static Question.SeriesCounts seriesCounts(NamesRequest request) {
         return new Question.SeriesCounts(
                 ReadMessages.predicate(request.getMeasurements()), range(request));
@@ -412,27 +338,6 @@ final class QuestionMessages {
                     counted ? reply.getSeriesCounts(at) : Question.SeriesCounts.UNKNOWN);
         }
         return counts;
-    }
-
-    /** An earlier release asks for all in one reply. */
-    private static <T extends Page.Name<T>> Page.Wanted<T> wanted(NamesRequest request, T after) {
-        return request.getBytesMax() == 0
-                ? Page.Wanted.all()
-                : new Page.Wanted<>(after, request.getBytesMax());
-    }
-
-    /** A peer of an earlier release sends all names, from the first: many are kept of them. */
-    private static <T extends Page.Name<T>> Page<T> page(
-            Page.Wanted<T> wanted, List<NamesReply> parts, Function<NamesReply, Stream<T>> names) {
-        List<T> sent = new ArrayList<>();
-        boolean more = false;
-        for (NamesReply part : parts) {
-            names.apply(part).forEach(sent::add);
-            more |= part.getMore();
-        }
-        Page.Builder<T> page = new Page.Builder<>(wanted.large());
-        page.add(new Page<>(sent, more));
-        return page.build();
     }
 
     private static void encode(Question.Cost question, NamesRequest.Builder out) {
@@ -480,31 +385,6 @@ final class QuestionMessages {
         return keys;
     }
 
-    private static void encodeValues(Page<TagValue> values, NamesReply.Builder out) {
-        TagNames.Builder tag = null;
-        for (TagValue value : values.names()) {
-            if (tag == null || value.compareTag(tag.getMeasurement(), tag.getKey()) != 0) {
-                tag = out.addTagsBuilder();
-                tag.setMeasurement(value.measurement()).setKey(value.key());
-            }
-            tag.addNames(value.value());
-        }
-        out.setMore(values.more());
-    }
-
-    private static List<TagValue> values(TagNames tag) {
-        return tag.getNamesList().stream()
-                .map(value -> new TagValue(tag.getMeasurement(), tag.getKey(), value))
-                .toList();
-    }
-
-    private static void encodeSeries(Page<SeriesKey> series, NamesReply.Builder out) {
-        for (SeriesKey key : series.names()) {
-            out.addSeries(UnsafeByteOperations.unsafeWrap(key.bytes()));
-        }
-        out.setMore(series.more());
-    }
-
     private static void encodeCount(SeriesSketch sketch, NamesReply.Builder out) {
         SeriesSketchProto.Builder count = out.getCountedBuilder().setExact(sketch.exact());
         Arrays.stream(sketch.least()).forEach(count::addLeast);
@@ -513,11 +393,6 @@ final class QuestionMessages {
     private static SeriesSketch count(SeriesSketchProto sent) {
         return new SeriesSketch(
                 sent.getExact(), sent.getLeastList().stream().mapToLong(n -> n).toArray());
-    }
-
-    private static SeriesKey key(ByteString key) {
-        byte[] bytes = key.toByteArray();
-        return SeriesKey.ofCanonical(bytes, 0, bytes.length);
     }
 
     static List<FieldTypes> encode(Map<String, Set<FieldType>> fields) {

@@ -11,6 +11,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.rows.SeriesGroups.Part;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,7 +39,18 @@ final class GroupListing {
         private int size;
     }
 
+    /** A group with what it sorts by: to compare two keys would go through all their tags. */
+    private record Ranked(GroupKey key, byte[] text) implements Comparable<Ranked> {
+        @Override
+        public int compareTo(Ranked other) {
+            return Arrays.compareUnsigned(text, other.text);
+        }
+    }
+
     private final Map<GroupKey, List<Part>> groups = new HashMap<>();
+
+    /** By measurement that has more groups than a slice reaches: none after this one is picked. */
+    private final Map<String, GroupKey> lastPicked = new HashMap<>();
 
     /** Empty unless the limits count series. */
     private final Set<SeriesKey> seen = new HashSet<>();
@@ -49,6 +61,7 @@ final class GroupListing {
     private final QueryContext context;
     private final HeldBytes held;
     private long bytes;
+    private int groupsMax = BEYOND_SLICE;
 
     /**
      * @param tags that series are grouped by, sorted
@@ -114,8 +127,9 @@ final class GroupListing {
                     groups.computeIfAbsent(key, k -> new ArrayList<>())
                             .add(new Part(read, source, key, all.named, size));
                 });
-        if (limits.slices()) {
+        if (limits.slices() && groups.size() > groupsMax) {
             keepSlice(groups, 0, GroupListing::heapBytesOfParts);
+            groupsMax = groups.size() + groups.size() / 2 + BEYOND_SLICE;
         }
     }
 
@@ -123,7 +137,6 @@ final class GroupListing {
     private final class Found {
         private final Function<SeriesKey, GroupKey> groupOf = GroupKey.by(tags);
         private final Map<GroupKey, Members> members = new LinkedHashMap<>();
-        private GroupKey last; // of a measurement that has enough; null before one has
         private int enough = BEYOND_SLICE;
 
         void add(SeriesKey series) {
@@ -131,6 +144,7 @@ final class GroupListing {
             if (wanted != null && !wanted.test(key)) {
                 return;
             }
+            GroupKey last = lastPicked.isEmpty() ? null : lastPicked.get(key.measurement());
             if (last != null
                     && last.sharesMeasurement(key)
                     && GroupKey.PICKING.compare(key, last) > 0) {
@@ -142,7 +156,7 @@ final class GroupListing {
                 bytes += series.heapBytes();
             }
             if (limits.end() < Long.MAX_VALUE && members.size() > enough) {
-                last = keepSlice(members, 0, (of, left) -> heapBytes(of, left.named));
+                keepSlice(members, 0, (of, left) -> heapBytes(of, left.named));
                 enough = 2 * members.size() + BEYOND_SLICE;
             }
         }
@@ -165,21 +179,26 @@ final class GroupListing {
      * Leaves what SLIMIT picks of each measurement, and the groups before it from one on.
      *
      * @param heapBytes what a group takes that goes
-     * @return the last one picked of a measurement that has more; null if none has
      */
-    private <V> GroupKey keepSlice(
+    private <V> void keepSlice(
             Map<GroupKey, V> all, long first, ToLongBiFunction<GroupKey, V> heapBytes) {
-        GroupKey last = null;
+        List<Ranked> sorted =
+                all.keySet().stream()
+                        .map(key -> new Ranked(key, key.pickingBytes()))
+                        .sorted()
+                        .toList();
         GroupKey before = null;
         long at = 0;
-        for (GroupKey key : all.keySet().stream().sorted(GroupKey.PICKING).toList()) {
+        for (Ranked ranked : sorted) {
+            GroupKey key = ranked.key;
             at = before != null && before.sharesMeasurement(key) ? at + 1 : 0;
             if (at < first || at >= limits.end()) {
                 bytes -= heapBytes.applyAsLong(key, all.remove(key));
             }
-            last = at == limits.end() && at > 0 ? before : last;
+            if (at == limits.end() && at > 0) {
+                lastPicked.put(key.measurement(), before);
+            }
             before = key;
         }
-        return last;
     }
 }

@@ -1,10 +1,15 @@
 package io.annealdb.cli.cluster;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How costs grow with series, measurements, weeks, points and nodes: each set at one size and at
  * ten times of it, in a cluster of real processes. Printed are the load, what data-1 takes in
  * memory, how long it needs to answer again after kill -9, and the fastest of five times for each
- * query. One set: {@code -Dgrowth=pods}.
+ * query. One set: {@code -Dgrowth=pods}; one shape: {@code -Dnodes=3 -Dreplication=1 -Dweeks=52}.
+ *
+ * <p>With {@code -Dbeside=http://127.0.0.1:8086} that server has its turn after each set, and each
+ * of its answers is compared. {@code -Dbeside.options} follow the name of its database.
  */
 @Tag("bench")
 class GrowthBenchIT {
@@ -23,6 +31,9 @@ class GrowthBenchIT {
     private static final long T0 = 1_700_000_000_000_000_000L;
     private static final int LINES = 10_000;
     private static final int TIMES = 5;
+
+    /** Some servers show new series only after a flush of their index. */
+    private static final Duration UNTIL_VISIBLE = Duration.ofSeconds(5);
 
     private static final List<String> QUERIES =
             List.of(
@@ -39,6 +50,7 @@ class GrowthBenchIT {
                     "SELECT last(v) FROM m1 GROUP BY host");
 
     @TempDir Path dir;
+    private final Map<String, String> answers = new HashMap<>();
 
     /**
      * @param series of each measurement
@@ -66,14 +78,19 @@ class GrowthBenchIT {
     void measure(
             String set, int nodes, int copies, int measurements, int series, int weeks, int points)
             throws Exception {
-        if (!set.equals(System.getProperty("growth", set))) {
+        if (!isChosen("growth", set)
+                || !isChosen("nodes", nodes)
+                || !isChosen("replication", copies)
+                || !isChosen("weeks", weeks)) {
             return;
         }
+        Consumer<Consumer<String>> load =
+                writer -> load(writer, measurements, series, weeks, points, set.equals("churn"));
         try (DevCluster cluster =
                 DevCluster.forBench(dir, nodes, 1, "--replication", "" + copies)) {
             cluster.query(1, "", "CREATE DATABASE d");
             long begin = System.nanoTime();
-            load(cluster, measurements, series, weeks, points, set.equals("churn"));
+            load.accept(lines -> cluster.mustWrite(1, "d", "quorum", lines));
             System.out.printf(
                     "%s: %d nodes, replication %d, %,d measurements of %,d series, %d weeks of %d points%n"
                             + "  load %.1f s, %d MB%n",
@@ -87,10 +104,7 @@ class GrowthBenchIT {
                     seconds(begin),
                     peakMegabytes(cluster));
             for (String query : QUERIES) {
-                double least = Double.MAX_VALUE;
-                for (int i = 0; i < TIMES; i++) {
-                    least = Math.min(least, ask(cluster, query));
-                }
+                double least = fastest(() -> answers.put(query, ask(cluster, query)));
                 System.out.printf("  %.3f s  %s%n", least, query);
             }
             cluster.kill("data-1");
@@ -99,10 +113,48 @@ class GrowthBenchIT {
             ask(cluster, QUERIES.get(4));
             System.out.printf("  %.1f s  start after kill -9%n", seconds(begin));
         }
+        String beside = System.getProperty("beside");
+        if (beside != null) {
+            measureOther(beside, load);
+        }
+    }
+
+    private static boolean isChosen(String property, Object value) {
+        return value.toString().equals(System.getProperty(property, value.toString()));
+    }
+
+    private void measureOther(String url, Consumer<Consumer<String>> load) {
+        try (OtherServer other = new OtherServer(url, System.getProperty("beside.options", ""))) {
+            long begin = System.nanoTime();
+            load.accept(other::write);
+            System.out.printf("beside %s%n  load %.1f s%n", url, seconds(begin));
+            Uninterruptibles.sleepUninterruptibly(UNTIL_VISIBLE);
+            for (String query : QUERIES) {
+                Optional<String> answer = other.query(query);
+                if (answer.isEmpty()) {
+                    System.out.printf("  over %d s  %s%n", OtherServer.TIMEOUT.toSeconds(), query);
+                    continue;
+                }
+                double least = fastest(() -> other.query(query));
+                boolean equal = answer.get().strip().equals(answers.get(query).strip());
+                System.out.printf(
+                        "  %.3f s  %s%s%n", least, query, equal ? "" : "  (another answer)");
+            }
+        }
+    }
+
+    private static double fastest(Runnable work) {
+        double least = Double.MAX_VALUE;
+        for (int i = 0; i < TIMES; i++) {
+            long begin = System.nanoTime();
+            work.run();
+            least = Math.min(least, seconds(begin));
+        }
+        return least;
     }
 
     private static void load(
-            DevCluster cluster,
+            Consumer<String> writer,
             int measurements,
             int series,
             int weeks,
@@ -118,26 +170,27 @@ class GrowthBenchIT {
                             "m%d,host=h%d,pod=p%d%s v=%d.5 %d"
                                     .formatted(m, pod % 50, pod, week, pod % 100, time));
                     if (lines.size() == LINES) {
-                        write(cluster, lines);
+                        write(writer, lines);
                     }
                 }
             }
         }
-        write(cluster, lines);
+        write(writer, lines);
     }
 
-    private static void write(DevCluster cluster, List<String> lines) {
-        cluster.mustWrite(1, "d", "quorum", lines.stream().collect(Collectors.joining("\n")));
-        lines.clear();
+    private static void write(Consumer<String> writer, List<String> lines) {
+        if (!lines.isEmpty()) {
+            writer.accept(String.join("\n", lines));
+            lines.clear();
+        }
     }
 
-    private static double ask(DevCluster cluster, String query) {
-        long begin = System.nanoTime();
+    private static String ask(DevCluster cluster, String query) {
         DevCluster.Reply reply = cluster.query(1, "d", query);
         if (reply.status() != 200 || reply.body().contains("\"error\"")) {
             throw new AssertionError(query + ": " + reply);
         }
-        return seconds(begin);
+        return reply.body();
     }
 
     private static double seconds(long begin) {

@@ -16,10 +16,11 @@ public final class SeriesSketch {
     /** How many of the least hashes are kept. */
     public static final int KEPT = 8192;
 
+    private static final int FIRST_LENGTH = 64;
     private static final Hasher64 HASHER = Hashing.xxh3_64();
 
     /** The least, sorted as unsigned numbers, and after them others in any order. */
-    private long[] hashes = new long[64];
+    private long[] hashes = new long[FIRST_LENGTH];
 
     private int count;
     private int sorted;
@@ -40,7 +41,7 @@ public final class SeriesSketch {
     /** As {@link #least} and {@link #exact} said it. */
     public SeriesSketch(long exact, long[] least) {
         this.exact = exact;
-        this.hashes = Arrays.copyOf(least, Math.max(64, least.length));
+        this.hashes = Arrays.copyOf(least, Math.max(FIRST_LENGTH, least.length));
         this.count = least.length;
         this.sorted = count;
     }
@@ -71,13 +72,38 @@ public final class SeriesSketch {
     /**
      * Adds series that were not added before.
      *
-     * @param least their hashes, in any order: at least the {@link #KEPT} least
+     * @param least their hashes, sorted as unsigned numbers: the {@link #KEPT} least, or all up to
+     *     the {@link #bound}
      */
     public void addAll(long series, long[] least) {
         exact += series;
-        for (long hash : least) {
-            add(hash);
+        mergeSorted(least);
+    }
+
+    /** No hash above it changes the sketch; unsigned. */
+    public long bound() {
+        sort();
+        return count < KEPT ? -1 : hashes[KEPT - 1];
+    }
+
+    private void mergeSorted(long[] others) {
+        sort();
+        long[] merged = new long[Math.max(FIRST_LENGTH, Math.min(KEPT, count + others.length))];
+        int size = 0;
+        int own = 0;
+        int other = 0;
+        while (size < KEPT && (own < count || other < others.length)) {
+            boolean isOwn =
+                    other == others.length
+                            || own < count && Long.compareUnsigned(hashes[own], others[other]) < 0;
+            long hash = isOwn ? hashes[own++] : others[other++];
+            if (size == 0 || hash != merged[size - 1]) {
+                merged[size++] = hash;
+            }
         }
+        hashes = merged;
+        count = size;
+        sorted = size;
     }
 
     private void add(long hash) {
@@ -95,6 +121,9 @@ public final class SeriesSketch {
     }
 
     private void sort() {
+        if (sorted == count) {
+            return;
+        }
         for (int i = 0; i < count; i++) {
             hashes[i] ^= Long.MIN_VALUE;
         }
@@ -115,9 +144,7 @@ public final class SeriesSketch {
     /** Adds the series of another place; some may be the same. */
     public void merge(SeriesSketch other) {
         exact = exact == 0 ? other.exact : other.exact == 0 ? exact : -1;
-        for (long hash : other.least()) {
-            add(hash);
-        }
+        mergeSorted(other.least());
     }
 
     /** As many as there are, about. */

@@ -13,6 +13,8 @@ final class FirstValues {
     /** More fill a page by themselves, and the caller skips the rest of their measurement. */
     private static final int KEPT_MAX = 4_096;
 
+    private static final long VALUE_BYTES_MIN = new TagValue("", "", "").heapBytes();
+
     private final Page.Wanted<TagValue> wanted;
     private final Page.Builder<TagValue> page;
     private final long valuesMax;
@@ -34,6 +36,11 @@ final class FirstValues {
     /** The last value of the page before; null for the first page. */
     TagValue after() {
         return wanted.after();
+    }
+
+    /** How many values of a measurement are taken at most. */
+    long room() {
+        return Math.min(valuesMax, 1 + wanted.bytesMax() / VALUE_BYTES_MIN);
     }
 
     void add(TagValue value) {

@@ -126,7 +126,7 @@ final class HeadView implements SeriesSet {
         @Override
         public void forEach(RoaringBitmap some, String after, Visitor visitor) {
             RoaringBitmap known = RoaringBitmap.and(some, numbers);
-            locked(() -> names.namesOf(known)).forEach(visitor::name);
+            locked(() -> names.namesOf(known)).forEach(visitor);
         }
     }
 }

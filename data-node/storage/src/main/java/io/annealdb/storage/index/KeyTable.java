@@ -26,6 +26,7 @@ final class KeyTable {
     private final AtomicLong writtenBytes = new AtomicLong();
 
     private final KeyOrder order = new KeyOrder();
+    private final KeyHashes hashes = new KeyHashes();
 
     private int page;
     private int used; // of that page
@@ -95,6 +96,7 @@ final class KeyTable {
     /** With its order, whether anybody has asked for that or not. */
     long heapBytes() {
         return pageBytes
+                + hashes.heapBytes()
                 + (long) Integer.BYTES * (offset.length + length.length + 2L * count)
                 + (long) Long.BYTES * slots.length;
     }
@@ -105,7 +107,7 @@ final class KeyTable {
      * @param first the number of the first; the others follow it
      */
     KeysInMemory keys(int first) {
-        return new KeysInMemory(first, pages, offset, length, count, order, writtenBytes);
+        return new KeysInMemory(first, pages, offset, length, count, order, hashes, writtenBytes);
     }
 
     /** Its keys are in a file: only readers that began before keep them in the heap. */

@@ -4,6 +4,8 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.storage.series.KeyVisitor;
+import io.annealdb.storage.series.LeastHashes;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
@@ -19,6 +21,7 @@ public final class KeysInMemory {
     private final int[] length;
     private final int size;
     private final KeyOrder order;
+    private final KeyHashes hashes;
     private final AtomicLong writtenBytes;
 
     /**
@@ -33,6 +36,7 @@ public final class KeysInMemory {
             int[] length,
             int size,
             KeyOrder order,
+            KeyHashes hashes,
             AtomicLong writtenBytes) {
         this.first = first;
         this.pages = pages;
@@ -40,6 +44,7 @@ public final class KeysInMemory {
         this.length = length;
         this.size = size;
         this.order = order;
+        this.hashes = hashes;
         this.writtenBytes = writtenBytes;
     }
 
@@ -75,24 +80,42 @@ public final class KeysInMemory {
                                 some, RoaringBitmap.bitmapOfRange(first, (long) first + size)));
     }
 
-    /** Visits those among some series. */
+    /** Visits those among some series, but for the keys that are not wanted. */
     void forEach(RoaringBitmap some, KeyVisitor visitor) {
         PeekableIntIterator each = some.getIntIterator();
         each.advanceIfNeeded(first);
+        byte[] last = null;
         while (each.hasNext() && each.peekNext() < first + size) {
             int number = each.next();
-            visitor.series(key(number), number);
+            if (last == null || !isAbove(number - first, last)) {
+                SeriesKey key = key(number);
+                last = visitor.series(key, number) ? last : key.bytes();
+            }
         }
+    }
+
+    private boolean isAbove(int at, byte[] key) {
+        int from = from(at);
+        return Arrays.compareUnsigned(page(at), from, from + length[at], key, 0, key.length) > 0;
     }
 
     /** Adds those among some series to a sketch. */
     void count(RoaringBitmap some, SeriesSketch sketch) {
         PeekableIntIterator each = some.getIntIterator();
-        each.advanceIfNeeded(first);
+        each.advanceIfNeeded(hashes.addTo(sketch, some, this));
         while (each.hasNext() && each.peekNext() < first + size) {
             int at = each.next() - first;
             sketch.add(page(at), from(at), length[at]);
         }
+    }
+
+    /** Hashes all keys; only where {@link LeastHashes#suffice}. */
+    LeastHashes leastHashes() {
+        LeastHashes.Builder all = new LeastHashes.Builder(size);
+        for (int at = 0; at < size; at++) {
+            all.add(page(at), from(at), length[at], first + at);
+        }
+        return all.build();
     }
 
     long hash(int number, Hasher64 hasher) {

@@ -11,9 +11,9 @@ import io.annealdb.storage.series.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -162,11 +162,6 @@ final class NamePostings implements Names {
         return slots[slot(bytes, 0, bytes.length)] - 1;
     }
 
-    private static String name(byte[] texts, int[] ends, int at) {
-        int start = at == 0 ? 0 : ends[at - 1];
-        return new String(texts, start, ends[at] - start, StandardCharsets.UTF_8);
-    }
-
     @Override
     public RoaringBitmap of(String name) {
         int at = find(name);
@@ -248,24 +243,51 @@ final class NamePostings implements Names {
     /** In the order in which they came. */
     @Override
     public void forEach(RoaringBitmap some, String after, Visitor visitor) {
-        namesOf(some).forEach(visitor::name);
+        namesOf(some).forEach(visitor);
     }
 
-    /** They are decoded as the stream is read, which may be while others are added. */
-    Stream<String> namesOf(RoaringBitmap some) {
-        IntStream.Builder found = IntStream.builder();
+    Found namesOf(RoaringBitmap some) {
+        BitSet found = new BitSet(count);
+        if (RoaringBitmap.andNotCardinality(ofAll(), some) == 0) {
+            found.set(0, count);
+            return new Found(text, end, found);
+        }
         for (int at = 0; at < count; at++) {
             boolean meets =
                     series[at] >= 0
                             ? some.contains(series[at])
                             : RoaringBitmap.intersects(shared[~series[at]], some);
             if (meets) {
-                found.add(at);
+                found.set(at);
             }
         }
-        byte[] texts = text;
-        int[] ends = end;
-        return found.build().mapToObj(at -> name(texts, ends, at));
+        return new Found(text, end, found);
+    }
+
+    /** Some names, which may be visited while others are added. */
+    record Found(byte[] texts, int[] ends, BitSet numbers) {
+        /** Those that are not wanted are not decoded. */
+        void forEach(Visitor visitor) {
+            int last = -1;
+            for (int at = numbers.nextSetBit(0); at >= 0; at = numbers.nextSetBit(at + 1)) {
+                if (last < 0 || !isAbove(at, last)) {
+                    String name =
+                            new String(
+                                    texts, start(at), ends[at] - start(at), StandardCharsets.UTF_8);
+                    last = !visitor.name(name) && Names.ordersAsBytes(name) ? at : last;
+                }
+            }
+        }
+
+        private boolean isAbove(int at, int other) {
+            return Arrays.compareUnsigned(
+                            texts, start(at), ends[at], texts, start(other), ends[other])
+                    > 0;
+        }
+
+        private int start(int at) {
+            return at == 0 ? 0 : ends[at - 1];
+        }
     }
 
     /** Where names are written, in the order of their bytes. */

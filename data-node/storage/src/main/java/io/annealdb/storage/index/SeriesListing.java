@@ -73,8 +73,9 @@ public final class SeriesListing implements Closeable {
     /** How many some series are, in a form that can be merged with the counts of other nodes. */
     public SeriesSketch sketch(RoaringBitmap some) {
         SeriesSketch sketch = new SeriesSketch();
-        newest.forEach(keys -> keys.count(some, sketch));
+        // Files first: they have most series, which leave few hashes of the others to be sorted.
         files.forEach(file -> file.count(some, sketch));
+        newest.forEach(keys -> keys.count(some, sketch));
         return sketch;
     }
 

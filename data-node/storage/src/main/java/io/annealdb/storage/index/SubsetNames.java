@@ -107,13 +107,7 @@ final class SubsetNames {
         forEachMeasurement(null, measurements::add);
 
         if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
-            set.forEach(
-                    some,
-                    null,
-                    (key, number) -> {
-                        tagsOf.apply(key.measurement()).addAll(key.tags().keySet());
-                        return true;
-                    });
+            set.forEach(some, key -> tagsOf.apply(key.measurement()).addAll(key.tags().keySet()));
             return;
         }
         Map<String, RoaringBitmap> tagged = new HashMap<>();

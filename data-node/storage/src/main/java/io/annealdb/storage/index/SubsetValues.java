@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagFinder;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
@@ -7,6 +8,7 @@ import io.annealdb.storage.series.SeriesSet;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -20,6 +22,9 @@ final class SubsetValues {
 
     /** And so does reading one key after another. */
     private static final int NEXT_KEY_COST = 2;
+
+    /** And taking one value out of a key. */
+    private static final int VALUE_OF_KEY_COST = 4;
 
     /** Keys are read whole for each page, whereas values end with it. */
     private static final int WALKED_KEYS_MAX = 1 << 16;
@@ -76,7 +81,9 @@ final class SubsetValues {
         members.and(some);
         if (members.getLongCardinality() * SubsetNames.KEY_COST < valuesCost
                 || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
-            addOfKeys(measurement, members);
+            set.forEachOf(measurement, members, adderOfKeys(measurement));
+        } else if (areKeysTogether(members, valuesCost)) {
+            set.forEach(members, adderOfKeys(measurement));
         } else {
             for (String tag : tags) {
                 addOfValues(measurement, members, tag);
@@ -84,25 +91,33 @@ final class SubsetValues {
         }
     }
 
-    private void addOfKeys(String measurement, RoaringBitmap members) {
+    /**
+     * Whether reading the keys costs less than one page of values. Series that share their first
+     * tags, as the pods of a host do, fill few chunks of a file.
+     */
+    private boolean areKeysTogether(RoaringBitmap members, long valuesCost) {
+        long count = members.getLongCardinality();
+        long pageCost = count <= page.room() ? valuesCost : valuesCost * page.room() / count;
+        long saved = pageCost - count * tags.length * VALUE_OF_KEY_COST;
+        return saved > 0 && count > 0 && set.searchCost(members) < saved;
+    }
+
+    /** Adds the values of each key that it is given. */
+    private Consumer<SeriesKey> adderOfKeys(String measurement) {
         if (tags.length > FOUND_TAGS_MAX) {
-            set.forEachOf(measurement, members, key -> TagValue.forEachOf(key, wanted, page::add));
-            return;
+            return key -> TagValue.forEachOf(key, wanted, page::add);
         }
         TagFinder finder = new TagFinder(tags);
         String[] last = new String[tags.length];
-        set.forEachOf(
-                measurement,
-                members,
-                key -> {
-                    String[] values = finder.values(key);
-                    for (int tag = 0; tag < tags.length; tag++) {
-                        if (!values[tag].isEmpty() && !values[tag].equals(last[tag])) {
-                            last[tag] = values[tag];
-                            page.add(new TagValue(measurement, tags[tag], values[tag]));
-                        }
-                    }
-                });
+        return key -> {
+            String[] values = finder.values(key);
+            for (int tag = 0; tag < tags.length; tag++) {
+                if (!values[tag].isEmpty() && !values[tag].equals(last[tag])) {
+                    last[tag] = values[tag];
+                    page.add(new TagValue(measurement, tags[tag], values[tag]));
+                }
+            }
+        };
     }
 
     private void addOfValues(String measurement, RoaringBitmap members, String tag) {

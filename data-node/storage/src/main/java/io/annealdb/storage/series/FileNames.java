@@ -12,14 +12,8 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The names of one kind in a file, which stand there in the order of their bytes. */
 final class FileNames implements Names {
-    /**
-     * Texts of lower characters are in the order of their bytes too; others begin at UTF-16's
-     * pairs.
-     */
-    private static final char PAIRED = Character.MIN_SURROGATE;
-
     /** Names in a chunk of the table, about, where each is of one series. */
-    private static final int CHUNK_NAMES = 64;
+    static final int CHUNK_NAMES = 64;
 
     /** Above every byte of UTF-8. */
     private static final byte[] AFTER_ALL = {(byte) 0xFF};
@@ -152,23 +146,21 @@ final class FileNames implements Names {
 
     @Override
     public void forEach(RoaringBitmap series, String after, Visitor visitor) {
-        byte[] first = after == null || hasPairs(after) ? start : Terms.named(start, after);
+        byte[] first =
+                after != null && Names.ordersAsBytes(after) ? Terms.named(start, after) : start;
+        WantedNumbers wanted = new WantedNumbers(series);
         TableCursor cursor = table.cursor();
         for (boolean more = cursor.seek(first, first.length);
                 more && startsWith(cursor, start);
                 more = cursor.next()) {
             if (isName(cursor)
-                    && Numbers.meet(series, cursor.bytes(), cursor.valueFrom(), cursor.valueTo())) {
+                    && Numbers.meet(wanted, cursor.bytes(), cursor.valueFrom(), cursor.valueTo())) {
                 String name = name(cursor);
-                if (!visitor.name(name) && !hasPairs(name)) {
+                if (!visitor.name(name) && Names.ordersAsBytes(name)) {
                     return;
                 }
             }
         }
-    }
-
-    private static boolean hasPairs(String name) {
-        return name.chars().anyMatch(character -> character >= PAIRED);
     }
 
     private static boolean startsWith(TableCursor cursor, byte[] term) {

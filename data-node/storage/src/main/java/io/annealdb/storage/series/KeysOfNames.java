@@ -35,12 +35,13 @@ final class KeysOfNames {
      */
     void of(RoaringBitmap numbers, Map<byte[], Integer> keys) {
         count(SERIES_BYTES * numbers.getLongCardinality());
+        WantedNumbers wanted = new WantedNumbers(numbers);
         String tag = null;
         for (TableCursor name = file.nameTable().cursor(); name.next(); ) {
             String begun = Terms.tagOf(name.key(), name.length());
             if (begun != null) {
                 tag = begun;
-            } else if (Numbers.meet(numbers, name.bytes(), name.valueFrom(), name.valueTo())) {
+            } else if (Numbers.meet(wanted, name.bytes(), name.valueFrom(), name.valueTo())) {
                 add(name, tag, numbers);
             }
         }

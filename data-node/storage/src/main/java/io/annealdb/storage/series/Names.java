@@ -45,6 +45,14 @@ public interface Names {
      */
     void forEach(RoaringBitmap series, String after, Visitor visitor);
 
+    /**
+     * Whether the names that are above one by their bytes in UTF-8 are above it as texts too. Texts
+     * are in the order of UTF-16, which differs from its pairs on.
+     */
+    static boolean ordersAsBytes(String name) {
+        return name.chars().allMatch(character -> character < Character.MIN_SURROGATE);
+    }
+
     interface Visitor {
         /**
          * @return false if no name above this one is wanted; some may come all the same

@@ -77,10 +77,11 @@ final class Numbers {
     }
 
     /** Whether any of some series is among them. */
-    static boolean meet(RoaringBitmap some, byte[] bytes, int from, int to) {
+    static boolean meet(WantedNumbers wanted, byte[] bytes, int from, int to) {
         ByteReader in = new ByteReader(bytes, from, to);
         long count = in.readUnsigned();
         if (count == 0) {
+            RoaringBitmap some = wanted.all();
             return to - from < IN_PLACE_BYTES_MIN
                     ? RoaringBitmap.intersects(some, bitmap(bytes, in.position(), to))
                     : new StoredBitmap(bytes, in.position(), to, some).intersects();
@@ -88,7 +89,7 @@ final class Numbers {
         int number = 0;
         for (long i = 0; i < count; i++) {
             number += (int) in.readUnsigned();
-            if (some.contains(number)) {
+            if (wanted.has(number)) {
                 return true;
             }
         }

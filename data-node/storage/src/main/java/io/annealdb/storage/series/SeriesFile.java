@@ -283,7 +283,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         }
         // Also those of a name that is not valid UTF-8: its text does not lead to its bytes.
         if (missing > 0) {
-            SeriesSet.super.forEachOf(measurement, members, each);
+            forEach(members, each);
         }
     }
 
@@ -291,23 +291,26 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     public void count(RoaringBitmap some, SeriesSketch sketch) {
         long here = RoaringBitmap.andCardinality(some, numbers);
         long all = numbers.getLongCardinality();
-        if (all > LeastHashes.KEPT && here * LeastHashes.KEPT > all * SeriesSketch.KEPT) {
-            if (leastHashes == null) {
-                leastHashes = new LeastHashes(keys.cursor(), all);
-            }
-            long[] least = leastHashes.of(some);
-            if (least.length >= SeriesSketch.KEPT) {
-                sketch.addAll(here, least);
-                return;
-            }
+        if (LeastHashes.suffice(here, all) && leastHashes().addTo(sketch, some, here)) {
+            return;
         }
-        forEach(
-                some,
-                null,
-                (key, number) -> {
-                    sketch.add(key);
-                    return true;
-                });
+        forEach(some, sketch::add);
+    }
+
+    private LeastHashes leastHashes() {
+        if (leastHashes == null) {
+            LeastHashes.Builder all = new LeastHashes.Builder(numbers.getLongCardinality());
+            for (TableCursor cursor = keys.cursor(); cursor.next(); ) {
+                all.add(cursor.key(), 0, cursor.length(), cursor.number());
+            }
+            leastHashes = all.build();
+        }
+        return leastHashes;
+    }
+
+    @Override
+    public long searchCost(RoaringBitmap members) {
+        return (long) subsetOf(members).chunkCount() * FileNames.CHUNK_NAMES;
     }
 
     @Override
@@ -330,7 +333,11 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     public boolean anyHasTag(RoaringBitmap some, String tag) {
         TableCursor cursor = names.cursor();
         return cursor.seekExactly(Terms.tag(tag))
-                && Numbers.meet(some, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+                && Numbers.meet(
+                        new WantedNumbers(some),
+                        cursor.bytes(),
+                        cursor.valueFrom(),
+                        cursor.valueTo());
     }
 
     @Override

@@ -17,21 +17,31 @@ public interface SeriesSet {
     SeriesKey key(int number);
 
     /**
-     * Tells the keys of those that are among some series.
+     * Visits the keys of those that are among some series.
      *
      * @param after keys up to this one may be left out; null for none
      */
     void forEach(RoaringBitmap some, SeriesKey after, KeyVisitor visitor);
 
-    /** The keys of some of these series that have one measurement; a key may come twice. */
-    default void forEachOf(String measurement, RoaringBitmap members, Consumer<SeriesKey> each) {
+    /** The same where all are wanted. */
+    default void forEach(RoaringBitmap some, Consumer<SeriesKey> each) {
         forEach(
-                members,
+                some,
                 null,
                 (key, number) -> {
                     each.accept(key);
                     return true;
                 });
+    }
+
+    /** The keys of some of these series that have one measurement; a key may come twice. */
+    default void forEachOf(String measurement, RoaringBitmap members, Consumer<SeriesKey> each) {
+        forEach(members, each);
+    }
+
+    /** To find the keys of some of these series costs as much as to pass over so many names. */
+    default long searchCost(RoaringBitmap members) {
+        return 0;
     }
 
     Names measurements();

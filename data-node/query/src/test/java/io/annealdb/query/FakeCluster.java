@@ -214,6 +214,10 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::questions).sum();
     }
 
+    long pagesBytes() {
+        return shards().mapToLong(FakeShard::pagesBytes).sum();
+    }
+
     int passes() {
         return shards().mapToInt(FakeShard::passes).sum();
     }

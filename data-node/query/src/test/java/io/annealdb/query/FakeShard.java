@@ -60,6 +60,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int totals;
     private int questions;
     private int passes;
+    private long pagesBytes;
     private int widestScan;
 
     FakeShard(long id, TimeRange times, int runLength) {
@@ -273,6 +274,7 @@ final class FakeShard implements ShardSource, ShardContent {
     /** Pages are kept short too. */
     @Override
     public Page<SeriesKey> series(SeriesPredicate where, Page.Wanted<SeriesKey> wanted) {
+        pagesBytes += wanted.bytesMax();
         Page.Builder<SeriesKey> page = new Page.Builder<>(shortened(wanted));
         series(where).forEach(page::add);
         return page.build();
@@ -282,6 +284,11 @@ final class FakeShard implements ShardSource, ShardContent {
     public void forEachSeries(SeriesPredicate where, Consumer<SeriesKey> each) {
         passes++;
         series(where).forEach(each);
+    }
+
+    /** Of all pages of series that it was asked for. */
+    long pagesBytes() {
+        return pagesBytes;
     }
 
     /** How often all series that match were gone through. */

@@ -199,6 +199,17 @@ class ShowTest {
     }
 
     @Test
+    void aLimitOfSeriesMakesTheirPageSmall() {
+        for (int group = 0; group < 40; group++) {
+            cluster.write("db", "a,h=" + (100 + group) + " f=1 " + group * 10_000);
+        }
+
+        assertThat(Answer.of(cluster, "SHOW SERIES LIMIT 2 OFFSET 1"))
+                .isEqualTo("null | key | a,h=101 | a,h=102");
+        assertThat(cluster.pagesBytes()).isLessThan(32 << 10);
+    }
+
+    @Test
     void aSeriesInSeveralAnswersCountsOnce() {
         cluster.write("db", "x,h=a f=1 100", "x,h=a f=1 5000", "y,h=a f=1 100").onOneNode();
 

@@ -1,6 +1,7 @@
 package io.annealdb.query.show;
 
 import com.google.common.collect.Lists;
+import com.google.common.primitives.Longs;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -25,6 +26,9 @@ import java.util.stream.Collectors;
 record NamesInTime(OpenShards open, long minTime, long maxTime) {
     /** Of a page of several shards, each gives so much at least. */
     private static final long PART_BYTES_MIN = 4 << 10;
+
+    /** A node adds up the parts of shards that it merges, so those of a small page may be less. */
+    private static final int MERGED_PARTS_MAX = 64;
 
     /** Questions of one round trip; their pages may all be held at once. */
     private static final int QUESTIONS_MAX = 16;
@@ -67,8 +71,10 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
             unfinished.clear();
             for (List<Paged<T>> some : Lists.partition(asked, QUESTIONS_MAX)) {
                 long answers = Math.max(1, (long) shards.size() * some.size());
-                Page.Wanted<T> share =
-                        wanted.within(Math.max(PART_BYTES_MIN, wanted.bytesMax() / answers));
+                long share = Math.max(PART_BYTES_MIN, wanted.bytesMax() / answers);
+                long merging = wanted.bytesMax() / Math.min(answers, MERGED_PARTS_MAX);
+                Page.Wanted<T> ofWhole = wanted.within(Longs.constrainToRange(merging, 1, share));
+                Page.Wanted<T> ofCut = wanted.within(share);
                 List<Inquiry<Page<T>>> inquiries = new ArrayList<>();
                 for (Paged<T> question : some) {
                     Consumer<Page<T>> each =
@@ -78,7 +84,8 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
                                     unfinished.add(question);
                                 }
                             };
-                    inquiries.addAll(inquiries(shards, question.of(share), each));
+                    inquiries.addAll(
+                            inquiries(shards, question.of(ofWhole), question.of(ofCut), each));
                 }
                 open.ask(inquiries);
             }
@@ -90,11 +97,18 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
      * @param each takes parts of the union; they may overlap
      */
     <A> void ask(List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
-        open.ask(inquiries(shards, question, each));
+        open.ask(inquiries(shards, question, question, each));
     }
 
+    /**
+     * @param ofWhole for the shards within the range
+     * @param ofCut for those that it cuts
+     */
     private <A> List<Inquiry<A>> inquiries(
-            List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+            List<ShardSource> shards,
+            Question.Names<A> ofWhole,
+            Question.Names<A> ofCut,
+            Consumer<A> each) {
         Map<Boolean, List<ShardSource>> within =
                 shards.stream()
                         .collect(
@@ -102,10 +116,8 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
                                         shard -> shard.isWithin(minTime, maxTime)));
         BiConsumer<ShardSource, A> parts = (shard, part) -> each.accept(part);
         return List.of(
-                new Inquiry<>(within.get(true), new Question.Merged<>(question), parts),
+                new Inquiry<>(within.get(true), new Question.Merged<>(ofWhole), parts),
                 new Inquiry<>(
-                        within.get(false),
-                        new Question.InTime<>(question, minTime, maxTime),
-                        parts));
+                        within.get(false), new Question.InTime<>(ofCut, minTime, maxTime), parts));
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.query.show;
 
+import com.google.common.math.LongMath;
 import io.annealdb.points.Page;
 import io.annealdb.query.QueryContext;
 import java.util.Iterator;
@@ -17,6 +18,9 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
     /** The first page is small: a LIMIT mostly wants no more. */
     private static final long FIRST_BYTES = 256 << 10;
 
+    /** Of a first page, for each name that is read: shards share it, and names may be long. */
+    private static final long NAME_BYTES = 4 << 10;
+
     private static final int GROWTH = 16;
 
     /** What one shard holds of them. */
@@ -27,11 +31,20 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
     private final List<Source<T>> sources;
     private final QueryContext context;
     private Page<T> page;
-    private long pageBytes = FIRST_BYTES / GROWTH;
+    private long pageBytes;
     private int next;
 
     /** Reads the first page. */
     PagedNames(List<Source<T>> sources, QueryContext context) {
+        this(sources, Long.MAX_VALUE, context);
+    }
+
+    /**
+     * @param expected how many names will be read; more may be
+     */
+    PagedNames(List<Source<T>> sources, long expected, QueryContext context) {
+        this.pageBytes =
+                Math.min(FIRST_BYTES, LongMath.saturatedMultiply(expected, NAME_BYTES)) / GROWTH;
         this.sources = List.copyOf(sources);
         this.context = context;
         read(null);

@@ -147,10 +147,20 @@ final class SchemaReader implements AutoCloseable {
      */
     PagedNames<SeriesKey> series(
             List<Source.Measurement> sources, UnaryOperator<SeriesPredicate> change) {
+        return new PagedNames<>(seriesPages(sources, change), context);
+    }
+
+    /** The series that match, of which only so many will be read. */
+    PagedNames<SeriesKey> firstSeries(List<Source.Measurement> sources, long count) {
+        return new PagedNames<>(seriesPages(sources, UnaryOperator.identity()), count, context);
+    }
+
+    private List<PagedNames.Source<SeriesKey>> seriesPages(
+            List<Source.Measurement> sources, UnaryOperator<SeriesPredicate> change) {
         List<PagedNames.Source<SeriesKey>> all = new ArrayList<>();
         forEachPlace(
                 sources, change, (shards, predicate) -> all.add(names.series(shards, predicate)));
-        return new PagedNames<>(all, context);
+        return all;
     }
 
     /** About how many series match. */

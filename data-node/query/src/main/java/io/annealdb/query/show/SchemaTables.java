@@ -120,6 +120,7 @@ public final class SchemaTables {
 
     public QueryResult series(ShowStatement.Series show) {
         refuseFieldComparisons(show.condition(), false);
+        long read = rowsRead(show.limit(), show.offset());
         return reader(show.database(), show.condition())
                 .streamed(
                         reader ->
@@ -128,7 +129,7 @@ public final class SchemaTables {
                                         "key",
                                         Iterators.transform(
                                                 Rows.slice(
-                                                        reader.series(show.sources()),
+                                                        reader.firstSeries(show.sources(), read),
                                                         show.limit(),
                                                         show.offset()),
                                                 SeriesKey::toString)));

@@ -25,7 +25,7 @@ final class Contexts {
         return new QueryContext("db", null, Answer.NOW, QueryLimits.NONE, () -> false, room, notes);
     }
 
-    /** Of one that lists all its series, as {@code max-select-series} has it. */
+    /** Of one under {@code max-select-series}, which no statement reaches. */
     static QueryContext countingSeries() {
         return alone("db", null, Answer.NOW, new QueryLimits(0, Integer.MAX_VALUE, 0), () -> false);
     }

@@ -214,6 +214,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::questions).sum();
     }
 
+    /** Its present shards give no exact counts, so {@code max-select-series} lists all series. */
+    void countInexactly() {
+        shards().forEach(FakeShard::countInexactly);
+    }
+
     long pagesBytes() {
         return shards().mapToLong(FakeShard::pagesBytes).sum();
     }

@@ -16,6 +16,7 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesMatcher;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.TagValue;
@@ -60,6 +61,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private int totals;
     private int questions;
     private int passes;
+    private boolean countsExactly = true;
     private long pagesBytes;
     private int widestScan;
 
@@ -269,6 +271,15 @@ final class FakeShard implements ShardSource, ShardContent {
         ScanCost cost = cost(scan.series(), scan.minTime(), scan.maxTime());
         return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
                 .filter(estimate -> series(scan.series()).size() <= seriesMax);
+    }
+
+    void countInexactly() {
+        countsExactly = false;
+    }
+
+    @Override
+    public SeriesSketch count(SeriesPredicate where, boolean alone) {
+        return countsExactly ? ShardContent.super.count(where, alone) : new SeriesSketch(-1);
     }
 
     /** Pages are kept short too. */

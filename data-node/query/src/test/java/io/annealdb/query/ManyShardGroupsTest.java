@@ -20,8 +20,7 @@ class ManyShardGroupsTest {
     /** Too little for the rows of all hosts, so that groups are read one after the other. */
     private static final long SMALL_SHARE = 64 << 10;
 
-    /** Its groups are listed for the SLIMIT, and then read one after the other. */
-    /** The slice is too long to be picked first, so its groups are listed. */
+    /** Too long a slice to be picked first: its groups are listed, and read one after the other. */
     private static final String ONE_BY_ONE =
             "SELECT difference(f), difference(g) FROM m GROUP BY h SLIMIT 10000";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,10 +115,37 @@ class SeriesSliceTest {
         assertThat(cluster.passes()).isEqualTo(1);
     }
 
+    @Test
+    void aListedSliceHoldsOnlyItsOwnGroupsOfEachShard() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 60 * 100; row++) {
+            cluster.write("db", "m,h=h" + row % 60 + " f=1 " + row / 60 * 100);
+        }
+        cluster.countInexactly();
+        QueryMemory.Room room = QueryMemory.ofHeap().enter();
+        AtomicLong peak = new AtomicLong();
+        QueryContext context =
+                new QueryContext(
+                        "db",
+                        null,
+                        Answer.NOW,
+                        new QueryLimits(0, Integer.MAX_VALUE, 0),
+                        () -> peak.accumulateAndGet(room.own(), Math::max) < 0,
+                        room,
+                        note -> {});
+
+        assertThat(Answer.of(cluster, "SELECT f FROM m GROUP BY h SLIMIT 1", context).lines())
+                .hasSize(1);
+        assertThat(peak).as("all groups would take 4 MB").hasValueLessThan(1L << 20);
+    }
+
     private static void assertSlice(FakeCluster cluster, String clauses) {
+        cluster.countInexactly();
         for (String select : List.of("sum(f) FROM m", "sum(f) FROM m, other", "f FROM /./")) {
             String statement = "SELECT " + select + " " + clauses;
+            int passes = cluster.passes();
             String expected = Answer.of(cluster, statement, Contexts.countingSeries());
+            assertThat(cluster.passes()).as("no groups are picked first").isEqualTo(passes);
             for (long share : new long[] {1, 2 << 10, 1 << 20}) {
                 assertThat(Answer.of(cluster, statement, Contexts.withShare(share)))
                         .as("%s with a share of %d", statement, share)

@@ -61,7 +61,9 @@ final class GroupListing {
     private final QueryContext context;
     private final HeldBytes held;
     private long bytes;
-    private int groupsMax = BEYOND_SLICE;
+
+    /** Above it the groups are cut to the slice again. */
+    private long bytesMax;
 
     /**
      * @param tags that series are grouped by, sorted
@@ -127,9 +129,9 @@ final class GroupListing {
                     groups.computeIfAbsent(key, k -> new ArrayList<>())
                             .add(new Part(read, source, key, all.named, size));
                 });
-        if (limits.slices() && groups.size() > groupsMax) {
+        if (limits.slices() && bytes > bytesMax) {
             keepSlice(groups, 0, GroupListing::heapBytesOfParts);
-            groupsMax = groups.size() + groups.size() / 2 + BEYOND_SLICE;
+            bytesMax = bytes + bytes / 2;
         }
     }
 
@@ -145,6 +147,7 @@ final class GroupListing {
                 return;
             }
             GroupKey last = lastPicked.isEmpty() ? null : lastPicked.get(key.measurement());
+            // Two names that are not valid UTF-8 may have one text.
             if (last != null
                     && last.sharesMeasurement(key)
                     && GroupKey.PICKING.compare(key, last) > 0) {

@@ -27,7 +27,9 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
     /** Of a page of several shards, each gives so much at least. */
     private static final long PART_BYTES_MIN = 4 << 10;
 
-    /** A node adds up the parts of shards that it merges, so those of a small page may be less. */
+    /**
+     * Shards that a node merges get one part in so many of a small page, however little that is.
+     */
     private static final int MERGED_PARTS_MAX = 64;
 
     /** Questions of one round trip; their pages may all be held at once. */

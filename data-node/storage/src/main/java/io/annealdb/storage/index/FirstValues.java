@@ -38,7 +38,7 @@ final class FirstValues {
         return wanted.after();
     }
 
-    /** How many values of a measurement are taken at most. */
+    /** How many values of a measurement are wanted, about. */
     long room() {
         return Math.min(valuesMax, 1 + wanted.bytesMax() / VALUE_BYTES_MIN);
     }

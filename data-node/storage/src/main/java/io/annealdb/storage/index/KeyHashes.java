@@ -13,7 +13,7 @@ final class KeyHashes {
     private static final int NEW_SHARE = 4;
 
     /**
-     * @param end above the numbers of their set
+     * @param end they are of the series with lower numbers
      */
     private record Hashed(LeastHashes least, int end) {}
 
@@ -21,9 +21,9 @@ final class KeyHashes {
     private volatile Hashed hashed;
 
     /**
-     * Adds the first of some series to a sketch.
+     * Adds those of some series to a sketch that are hashed already, or worth it.
      *
-     * @return the number from which on none were added
+     * @return the series with lower numbers were added, no others
      */
     int addTo(SeriesSketch sketch, RoaringBitmap some, KeysInMemory keys) {
         int first = keys.first();

@@ -104,7 +104,12 @@ final class SubsetNames {
      */
     void addTagKeys(Function<String, Set<String>> tagsOf) {
         Set<String> measurements = new LinkedHashSet<>();
-        forEachMeasurement(null, measurements::add);
+        forEachMeasurement(
+                null,
+                name -> {
+                    measurements.add(name);
+                    return true;
+                });
 
         if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
             set.forEach(some, key -> tagsOf.apply(key.measurement()).addAll(key.tags().keySet()));

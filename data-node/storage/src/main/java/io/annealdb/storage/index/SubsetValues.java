@@ -23,8 +23,13 @@ final class SubsetValues {
     /** And so does reading one key after another. */
     private static final int NEXT_KEY_COST = 2;
 
-    /** And taking one value out of a key. */
-    private static final int VALUE_OF_KEY_COST = 4;
+    /** Taking one value out of a key costs as much as passing over so many. */
+    private static final int TAG_OF_KEY_COST = 4;
+
+    /**
+     * Where a page may end soon, values are tried first: for one part in so many of the keys' cost.
+     */
+    private static final int ATTEMPT_SHARE = 4;
 
     /** Keys are read whole for each page, whereas values end with it. */
     private static final int WALKED_KEYS_MAX = 1 << 16;
@@ -79,27 +84,20 @@ final class SubsetValues {
         RoaringBitmap members = set.measurements().of(measurement);
         long all = members.getLongCardinality();
         members.and(some);
-        if (members.getLongCardinality() * SubsetNames.KEY_COST < valuesCost
-                || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
-            set.forEachOf(measurement, members, adderOfKeys(measurement));
-        } else if (areKeysTogether(members, valuesCost)) {
+        long count = members.getLongCardinality();
+        long keysCost = count * SubsetNames.KEY_COST;
+        // If each series has a value of its own, and these are spread evenly among the others.
+        long pageCost = count <= page.room() ? valuesCost : valuesCost * page.room() / count;
+        if (keysCost < valuesCost || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
+            long attempt = Math.min(keysCost, all * NEXT_KEY_COST) / ATTEMPT_SHARE;
+            if (pageCost >= attempt || !addOfValues(measurement, members, attempt)) {
+                set.forEachOf(measurement, members, adderOfKeys(measurement));
+            }
+        } else if (set.findsKeysWithin(members, pageCost - count * tags.length * TAG_OF_KEY_COST)) {
             set.forEach(members, adderOfKeys(measurement));
         } else {
-            for (String tag : tags) {
-                addOfValues(measurement, members, tag);
-            }
+            addOfValues(measurement, members, Long.MAX_VALUE);
         }
-    }
-
-    /**
-     * Whether reading the keys costs less than one page of values. Series that share their first
-     * tags, as the pods of a host do, fill few chunks of a file.
-     */
-    private boolean areKeysTogether(RoaringBitmap members, long valuesCost) {
-        long count = members.getLongCardinality();
-        long pageCost = count <= page.room() ? valuesCost : valuesCost * page.room() / count;
-        long saved = pageCost - count * tags.length * VALUE_OF_KEY_COST;
-        return saved > 0 && count > 0 && set.searchCost(members) < saved;
     }
 
     /** Adds the values of each key that it is given. */
@@ -120,16 +118,27 @@ final class SubsetValues {
         };
     }
 
-    private void addOfValues(String measurement, RoaringBitmap members, String tag) {
-        int order = after == null ? -1 : after.compareTag(measurement, tag);
-        if (order <= 0 && !page.isLeftOut(new TagValue(measurement, tag, ""))) {
+    /**
+     * @param costMax for all tags together
+     * @return false if that was too little; some values may have been added
+     */
+    private boolean addOfValues(String measurement, RoaringBitmap members, long costMax) {
+        for (String tag : tags) {
+            int order = after == null ? -1 : after.compareTag(measurement, tag);
+            if (order > 0 || page.isLeftOut(new TagValue(measurement, tag, ""))) {
+                continue;
+            }
             Names.Visitor visitor =
                     value -> {
                         TagValue next = new TagValue(measurement, tag, value);
                         page.add(next);
                         return !page.isLeftOut(next);
                     };
-            set.values(tag).forEach(members, order == 0 ? after.value() : null, visitor);
+            String from = order == 0 ? after.value() : null;
+            if (!set.values(tag).forEachWithin(costMax / tags.length, members, from, visitor)) {
+                return false;
+            }
         }
+        return true;
     }
 }

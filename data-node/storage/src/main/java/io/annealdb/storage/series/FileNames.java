@@ -146,21 +146,31 @@ final class FileNames implements Names {
 
     @Override
     public void forEach(RoaringBitmap series, String after, Visitor visitor) {
+        forEachWithin(Long.MAX_VALUE, series, after, visitor);
+    }
+
+    @Override
+    public boolean forEachWithin(
+            long namesMax, RoaringBitmap series, String after, Visitor visitor) {
         byte[] first =
                 after != null && Names.ordersAsBytes(after) ? Terms.named(start, after) : start;
         WantedNumbers wanted = new WantedNumbers(series);
         TableCursor cursor = table.cursor();
-        for (boolean more = cursor.seek(first, first.length);
-                more && startsWith(cursor, start);
-                more = cursor.next()) {
+        boolean more = cursor.seek(first, first.length);
+        long lastChunk = cursor.chunk() + namesMax / CHUNK_NAMES;
+        for (; more && startsWith(cursor, start); more = cursor.next()) {
+            if (cursor.chunk() > lastChunk) {
+                return false;
+            }
             if (isName(cursor)
                     && Numbers.meet(wanted, cursor.bytes(), cursor.valueFrom(), cursor.valueTo())) {
                 String name = name(cursor);
                 if (!visitor.name(name) && Names.ordersAsBytes(name)) {
-                    return;
+                    break;
                 }
             }
         }
+        return true;
     }
 
     private static boolean startsWith(TableCursor cursor, byte[] term) {

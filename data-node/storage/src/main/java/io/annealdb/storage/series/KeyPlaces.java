@@ -44,6 +44,12 @@ final class KeyPlaces {
         return section.offset() + Integer.BYTES * (numbers.rankLong(number) - 1);
     }
 
+    /** How many pages have the places of some series, at most. */
+    static long pagesOf(RoaringBitmap some) {
+        long span = (long) some.last() - some.first();
+        return Math.min(some.getLongCardinality(), span / PAGE_SERIES + 2);
+    }
+
     /**
      * The chunks that have the keys of some series.
      *

@@ -46,8 +46,22 @@ public interface Names {
     void forEach(RoaringBitmap series, String after, Visitor visitor);
 
     /**
-     * Whether the names that are above one by their bytes in UTF-8 are above it as texts too. Texts
-     * are in the order of UTF-16, which differs from its pairs on.
+     * The same, but it may give up after it has passed over so many names, about.
+     *
+     * @return false if it has
+     */
+    default boolean forEachWithin(
+            long namesMax, RoaringBitmap series, String after, Visitor visitor) {
+        if (size() > namesMax) {
+            return false;
+        }
+        forEach(series, after, visitor);
+        return true;
+    }
+
+    /**
+     * Whether the names that are above one by their bytes are above it as texts too. The orders of
+     * UTF-8 and UTF-16 differ from U+D800 on.
      */
     static boolean ordersAsBytes(String name) {
         return name.chars().allMatch(character -> character < Character.MIN_SURROGATE);

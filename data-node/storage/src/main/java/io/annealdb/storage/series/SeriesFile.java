@@ -308,9 +308,11 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         return leastHashes;
     }
 
+    /** Series that share their first tags, as the pods of a host do, fill few chunks. */
     @Override
-    public long searchCost(RoaringBitmap members) {
-        return (long) subsetOf(members).chunkCount() * FileNames.CHUNK_NAMES;
+    public boolean findsKeysWithin(RoaringBitmap members, long namesMax) {
+        long chunks = namesMax / FileNames.CHUNK_NAMES;
+        return KeyPlaces.pagesOf(members) < chunks && subsetOf(members).chunkCount() < chunks;
     }
 
     @Override

@@ -39,9 +39,14 @@ public interface SeriesSet {
         forEach(members, each);
     }
 
-    /** To find the keys of some of these series costs as much as to pass over so many names. */
-    default long searchCost(RoaringBitmap members) {
-        return 0;
+    /**
+     * Whether it costs less to find the keys of some of these series than to pass over so many
+     * names.
+     *
+     * @param members at least one
+     */
+    default boolean findsKeysWithin(RoaringBitmap members, long namesMax) {
+        return namesMax > 0;
     }
 
     Names measurements();

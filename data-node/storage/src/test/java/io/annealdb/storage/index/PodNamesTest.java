@@ -146,6 +146,20 @@ class PodNamesTest {
         assertThat(readsKeys(scattered, Long.MAX_VALUE)).as("in all chunks").isFalse();
     }
 
+    @Test
+    void theFirstValuesOfFewSeriesAreTriedBeforeTheirKeys() throws IOException {
+        addPods(40_000);
+        index.pack();
+        RoaringBitmap spread = series(number -> number % 67 == 0);
+        RoaringBitmap last = series(number -> keys.get(number).tag("pod").compareTo("fc") > 0);
+
+        assertThat(pods(spread, 2)).isEqualTo(podsOf(spread).subList(0, 2));
+        assertThat(pods(last, 2)).isEqualTo(podsOf(last).subList(0, 2));
+        assertThat(readsKeys(spread, 2)).isFalse();
+        assertThat(readsKeys(spread, Long.MAX_VALUE)).isTrue();
+        assertThat(readsKeys(last, 2)).as("the attempt is given up").isTrue();
+    }
+
     private boolean readsKeys(RoaringBitmap some, long valuesMax) {
         SeriesFile file = index.catalog().pinned().get(0);
         Set<String> calls = new HashSet<>();

@@ -3,6 +3,7 @@ package io.annealdb.cli.backup;
 import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Terminal;
@@ -81,7 +82,8 @@ public final class Backup {
         OwedCopies owed = writes.owed();
         List<ShardCopy> open = places.stream().map(place -> copy(place, earlier, owed)).toList();
         Map<Long, StoredShard> come =
-                new CopyRounds(image, data, files, writes, progress).run(open, missing);
+                new CopyRounds(image, data, files, writes, new HintRetries(), progress)
+                        .run(open, missing);
         open.forEach(copy -> noteIfOwed(copy, come, owed));
         files.requireStillThere(come.values());
         BackupManifest manifest =

@@ -4,10 +4,12 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Units;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.ShardFilesPart;
 import io.annealdb.proto.ShardFilesRequest;
@@ -29,6 +31,7 @@ import java.util.stream.Collectors;
  *   each node, once:            what has changed of these shards, and what files are they?
  *   each node with new files:   the bytes of these
  *   shards without an answer:   the same, at their next owners
+ *   shards without an owner:    the same after a pause, at those for which hints were waiting
  * </pre>
  */
 final class CopyRounds {
@@ -36,6 +39,7 @@ final class CopyRounds {
     private final DataNodes data;
     private final BlockFiles files;
     private final AcknowledgedWrites writes;
+    private final HintRetries retries;
     private final ProgressLines progress;
     private final Map<Long, StoredShard> done = new TreeMap<>();
     private int wanted;
@@ -45,39 +49,47 @@ final class CopyRounds {
             DataNodes data,
             BlockFiles files,
             AcknowledgedWrites writes,
+            HintRetries retries,
             ProgressLines progress) {
         this.image = image;
         this.data = data;
         this.files = files;
         this.writes = writes;
+        this.retries = retries;
         this.progress = progress;
     }
 
     /**
      * Returns once each shard's files are in the store, or none of its owners is left to ask.
      *
-     * @param missing is told why a shard has not come
+     * @param missing receives why a shard has not come
      * @return by id
      */
     Map<Long, StoredShard> run(List<ShardCopy> copies, List<String> missing) throws IOException {
         wanted = copies.size();
-        List<ShardCopy> open = copies;
         try {
-            while (!open.isEmpty()) {
-                askOwners(open);
-                open.stream()
-                        .filter(copy -> !done.containsKey(copy.id()) && copy.owner().isEmpty())
-                        .forEach(copy -> missing.add(copy.why()));
-                open =
-                        open.stream()
-                                .filter(copy -> !done.containsKey(copy.id()))
-                                .filter(copy -> copy.owner().isPresent())
-                                .toList();
+            askAllOwners(copies);
+            while (notDone(copies).stream().anyMatch(ShardCopy::waitsForHints) && retries.pause()) {
+                notDone(copies).forEach(ShardCopy::retry);
+                askAllOwners(copies);
             }
         } finally {
             progress.draw(List.of());
         }
+        notDone(copies).forEach(copy -> missing.add(copy.why()));
         return done;
+    }
+
+    private List<ShardCopy> notDone(List<ShardCopy> copies) {
+        return Each.filter(copies, copy -> !done.containsKey(copy.id()));
+    }
+
+    private void askAllOwners(List<ShardCopy> copies) throws IOException {
+        List<ShardCopy> open = notDone(copies);
+        while (open.stream().anyMatch(copy -> copy.owner().isPresent())) {
+            askOwners(open);
+            open = notDone(open);
+        }
     }
 
     /** Each shard's next owner: it gives the shard, or is not asked for it again. */

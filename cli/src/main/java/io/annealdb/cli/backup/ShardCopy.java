@@ -3,12 +3,14 @@ package io.annealdb.cli.backup;
 import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredFile;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
+import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.image.ShardPlace;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.FileProto;
 import io.annealdb.proto.ShardFilesHead;
 import io.annealdb.proto.ShardFilesRequest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -20,6 +22,7 @@ final class ShardCopy {
     private final ShardPlace place;
     private final Optional<StoredShard> earlier;
     private final Deque<NodeId> owners;
+    private final List<NodeId> behind = new ArrayList<>(); // have refused for hints
     private final Map<ByteString, byte[]> deletes;
     private Optional<StoredShard> told = Optional.empty();
     private String why = "it has no owner";
@@ -118,7 +121,21 @@ final class ShardCopy {
         if (owners.remove(owner)) {
             told = Optional.empty();
             why = reason;
+            if (HintRetries.isForHints(reason)) {
+                behind.add(owner);
+            }
         }
+    }
+
+    /** Whether an owner has refused because hints wait for it. */
+    boolean waitsForHints() {
+        return !behind.isEmpty();
+    }
+
+    /** Those owners are to be asked again. */
+    void retry() {
+        owners.addAll(behind);
+        behind.clear();
     }
 
     /** The shard, once all that the owner has told is in the store. */

@@ -7,6 +7,7 @@ import io.annealdb.image.ShardInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,30 +25,37 @@ public final class OwnersInTurn {
      */
     public static Optional<String> read(ClusterImage image, ShardInfo shard, Reading reading)
             throws IOException {
-        return read(image, shard.owners(), reading);
+        return read(image, shard.owners(), new HintRetries(0), reading);
     }
 
-    /** The same of owners in an order. */
-    public static Optional<String> read(ClusterImage image, List<Owner> owners, Reading reading)
+    /** The same of owners in an order; those for which hints wait are asked again. */
+    public static Optional<String> read(
+            ClusterImage image, List<Owner> owners, HintRetries retries, Reading reading)
             throws IOException {
         String why = "it has no owner";
-        for (Owner owner : owners) {
-            DataNodeInfo node = image.dataNode(owner.node()).orElse(null);
-            if (node == null) {
-                continue;
+        List<DataNodeInfo> asked =
+                owners.stream().flatMap(owner -> image.dataNode(owner.node()).stream()).toList();
+        do {
+            List<DataNodeInfo> behind = new ArrayList<>();
+            for (DataNodeInfo node : asked) {
+                try {
+                    reading.from(node);
+                    return Optional.empty();
+                } catch (StatusRuntimeException e) {
+                    why = refusal(node, e.getStatus());
+                    if (HintRetries.isForHints(why)) {
+                        behind.add(node);
+                    }
+                }
             }
-            try {
-                reading.from(node);
-                return Optional.empty();
-            } catch (StatusRuntimeException e) {
-                boolean older = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-                why =
-                        node.name()
-                                + (older
-                                        ? " runs a release that cannot do this: upgrade it"
-                                        : ": " + e.getStatus().getDescription());
-            }
-        }
+            asked = behind;
+        } while (!asked.isEmpty() && retries.pause());
         return Optional.of(why);
+    }
+
+    private static String refusal(DataNodeInfo node, Status status) {
+        return status.getCode() == Status.Code.UNIMPLEMENTED
+                ? node.name() + " runs a release that cannot do this: upgrade it"
+                : node.name() + ": " + status.getDescription();
     }
 }

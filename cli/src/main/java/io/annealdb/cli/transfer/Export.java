@@ -1,6 +1,7 @@
 package io.annealdb.cli.transfer;
 
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwedCopies;
 import io.annealdb.cli.connect.OwnersInTurn;
 import io.annealdb.cli.terminal.Terminal;
@@ -49,6 +50,7 @@ public final class Export {
     private final OutputStream out;
     private final List<String> others = new ArrayList<>(); // statements that need the databases
     private final List<String> missing = new ArrayList<>();
+    private final HintRetries retries = new HintRetries();
     private long bytes;
     private OwedCopies owed; // once points are written
 
@@ -151,6 +153,7 @@ public final class Export {
         OwnersInTurn.read(
                         image,
                         owners,
+                        retries,
                         node -> {
                             Iterator<byte[]> runs = data.exportLines(node, request);
                             while (runs.hasNext()) {

@@ -37,7 +37,7 @@ class FilesCallTest {
     }
 
     /** Knows nobody, and refuses nobody. */
-    private static final class Anybody implements Identity {
+    static final class Anybody implements Identity {
         @Override
         public Envelope outgoing() {
             return Envelope.newBuilder().setProtocolVersion(PROTOCOL_VERSION).build();

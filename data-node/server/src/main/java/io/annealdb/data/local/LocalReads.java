@@ -38,6 +38,9 @@ import java.util.function.Function;
  * Reads of this node's own copies; a copy that may miss points refuses, unless it is read as it is.
  */
 public final class LocalReads implements ShardReads {
+    /** In the refusal of a copy that will soon be current; commands know it by these words. */
+    public static final String HINTS_WAIT = "hints may wait for it";
+
     private static final long OUTDATED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
     /** May refuse a read of a whole copy, so that another owner is asked. */
@@ -260,7 +263,7 @@ public final class LocalReads implements ShardReads {
         List<NodeId> holders = behind.apply(id);
         if (!holders.isEmpty()) {
             throw new RefusedException(
-                    "node " + self + " is behind: hints may wait for it on node " + holders.get(0));
+                    "node " + self + " is behind: " + HINTS_WAIT + " on node " + holders.get(0));
         }
     }
 

@@ -61,6 +61,21 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
         return new SeriesKey(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Itself, hashed and parsed: for a key of which many copies are made. */
+    public SeriesKey prepared() {
+        hash = hashCode();
+        parsed = parsed();
+        return this;
+    }
+
+    /** An equal key that is another object; it shares the bytes, and what is known of them. */
+    public SeriesKey copy() {
+        SeriesKey copy = new SeriesKey(bytes);
+        copy.hash = hash;
+        copy.parsed = parsed;
+        return copy;
+    }
+
     /** The canonical bytes; shared, not to be changed. */
     public byte[] bytes() {
         return bytes;
@@ -246,6 +261,11 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
             hash = known;
         }
         return known;
+    }
+
+    /** {@link #hashCode} if it has been computed, else 0. */
+    public int knownHash() {
+        return hash;
     }
 
     @Override

@@ -257,4 +257,15 @@ public interface ShardContent extends NameSource {
      * @param partsMax fewer are given where there is little to read
      */
     List<Part> parts(Scan scan, int partsMax);
+
+    /**
+     * The same for a reader who needs no more of a series than its measurement and some tags.
+     * Series may come in any order then, and under a key that has only these: equal for many, but
+     * another object for each.
+     *
+     * @param scan without a ranking
+     */
+    default List<Part> partsByTags(Scan scan, List<String> tags, int partsMax) {
+        return parts(scan, partsMax);
+    }
 }

@@ -86,6 +86,17 @@ public record Aggregation(
         return oneSeries && roundsByOrder();
     }
 
+    /**
+     * Whether it needs no more of a series than its measurement and the tags of its group, and its
+     * results, but for the last digits of floats, are the same in any order of series.
+     */
+    boolean readsOnlyGroupTags() {
+        return beside.isEmpty()
+                && subquery.isEmpty()
+                && !filter.readsTags()
+                && hasOnly(call -> isSent(call) || isExtremes(call) && call.per().isEmpty());
+    }
+
     /** How a shard has to give the values of a series. */
     RowSink.Order order() {
         if (filtersRows() || !beside.isEmpty()) {

@@ -42,6 +42,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private final boolean ascending;
     private final Holding holding;
     private final HeldBytes held;
+    private final KnownGroups known = new KnownGroups();
     private Runnable release = () -> {};
     private HeldGroups groups; // all, or those that came last; null until there is one
     private GroupRuns runs; // on disk; null as long as memory has room for all
@@ -200,20 +201,27 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         runs.add(groups());
         groups = closed ? groups().withoutRows() : new HeldGroups(what, beside);
         series = null;
+        known.clear();
         held.release();
     }
 
     private int group(SeriesKey of) {
         if (of != series) {
             series = of;
-            text = text == null ? new GroupText(what.tags()) : text;
-            text.read(of);
-            ofSeries = groups().numbers().find(text);
-            if (ofSeries < 0 && !closed) {
-                ofSeries = groups().numbers().of(text.key());
+            ofSeries = known.find(of);
+            if (ofSeries < 0) {
+                ofSeries = groupByText(of);
+                known.put(of, ofSeries);
             }
         }
         return ofSeries;
+    }
+
+    private int groupByText(SeriesKey of) {
+        text = text == null ? new GroupText(what.tags()) : text;
+        text.read(of);
+        int group = groups().numbers().find(text);
+        return group < 0 && !closed ? groups().numbers().of(text.key()) : group;
     }
 
     /** Whether others can be merged into these without anything going through the disk. */

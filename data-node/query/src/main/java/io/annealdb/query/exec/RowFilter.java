@@ -66,6 +66,11 @@ public record RowFilter(
         return condition != null;
     }
 
+    /** Whether its condition names anything but fields. */
+    boolean readsTags() {
+        return condition != null && !fields.containsAll(Exprs.references(condition));
+    }
+
     /** Whether another node can be given it. */
     public boolean canBeSent() {
         return condition == null || ConditionCodec.canEncode(condition);

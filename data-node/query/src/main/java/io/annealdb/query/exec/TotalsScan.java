@@ -34,7 +34,10 @@ final class TotalsScan {
                 what.keepsValues()
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
                         : PARTS_A_THREAD * means.threads();
-        List<ShardContent.Part> scanned = copy.parts(localScan(copy), partsMax);
+        List<ShardContent.Part> scanned =
+                what.readsOnlyGroupTags()
+                        ? copy.partsByTags(localScan(copy), what.tags(), partsMax)
+                        : copy.parts(localScan(copy), partsMax);
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
         for (ShardContent.Part part : scanned) {

@@ -8,6 +8,7 @@ import io.annealdb.points.Shape;
  */
 public final class BlockCursor {
     private final BlockFile file;
+    private SeriesTable.Places places; // null until a series is selected
     private Shape[] shapes;
     private Stretch[] columns;
     private int page = -1;
@@ -27,8 +28,8 @@ public final class BlockCursor {
      * @param place of the series, as {@link BlockFile#place} gives it
      */
     public BlockCursor select(int place, long from, long to) {
-        first = place < 0 ? 0 : file.firstBlockAt(place);
-        end = place < 0 ? 0 : file.firstBlockAt(place + 1);
+        first = place < 0 ? 0 : places().firstBlockAt(place);
+        end = place < 0 ? 0 : places().firstBlockAt(place + 1);
         ordered = end - first > 1 && get(end - 1, BlockTable.ORDERED) >= end - 1 - first;
         if (ordered && minTime(end - 1) > to) {
             end = firstAfter(to);
@@ -38,6 +39,13 @@ public final class BlockCursor {
             first -= maxTime(first - 1) >= from ? 1 : 0;
         }
         return this;
+    }
+
+    private SeriesTable.Places places() {
+        if (places == null) {
+            places = file.seriesByPlace();
+        }
+        return places;
     }
 
     /** The first selected block that begins after a time, or their end. */

@@ -439,9 +439,8 @@ public final class BlockFile extends PinnedFile {
         return blocksOf(id, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** First block of the series that stands at a place; of the place after the last: the end. */
-    int firstBlockAt(int place) {
-        return index.series().firstBlockAt(place);
+    SeriesTable.Places seriesByPlace() {
+        return index.series().new Places();
     }
 
     FileStatistics statistics() {

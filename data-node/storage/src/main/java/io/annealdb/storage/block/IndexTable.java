@@ -42,6 +42,20 @@ final class IndexTable {
         return page(row >>> Stretch.LENGTH_BITS).columns()[column].get(row & Stretch.LENGTH - 1);
     }
 
+    /** Holds the page that it read last. For one thread. */
+    final class Cursor {
+        private int page = -1;
+        private Stretch[] columns;
+
+        long get(int row, int column) {
+            if (row >>> Stretch.LENGTH_BITS != page) {
+                columns = page(row >>> Stretch.LENGTH_BITS).columns();
+                page = row >>> Stretch.LENGTH_BITS;
+            }
+            return columns[column].get(row & Stretch.LENGTH - 1);
+        }
+    }
+
     IndexPage page(int number) {
         IndexPage[] all = resident;
         if (all != null) {

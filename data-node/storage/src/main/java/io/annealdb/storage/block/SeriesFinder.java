@@ -14,6 +14,7 @@ public final class SeriesFinder {
     private static final int NONE = -1;
 
     private final SeriesTable index;
+    private final SeriesTable.Places places;
     private int lastFound;
     private long lastNumber;
 
@@ -29,6 +30,7 @@ public final class SeriesFinder {
 
     SeriesFinder(SeriesTable index) {
         this.index = index;
+        this.places = index.new Places();
         this.lastNumber = index.firstId();
     }
 
@@ -59,7 +61,7 @@ public final class SeriesFinder {
         int end = index.seriesCount();
         int number = NONE;
         while (next < end && number == NONE) {
-            number = index.idAt(next);
+            number = idAt(next);
             if (asked != null && !asked.contains(number)) {
                 number = NONE;
                 next++;
@@ -104,6 +106,11 @@ public final class SeriesFinder {
     }
 
     private int idAfter(int place) {
-        return place + 1 < index.seriesCount() ? index.idAt(place + 1) : NONE;
+        return place + 1 < index.seriesCount() ? idAt(place + 1) : NONE;
+    }
+
+    /** As {@link BlockFile#idAt}. */
+    public int idAt(int place) {
+        return places.idAt(place);
     }
 }

@@ -170,6 +170,20 @@ final class SeriesTable {
         return (int) byPlace.get(place, ID);
     }
 
+    /** Reads places that are near one another. For one thread. */
+    final class Places {
+        private final IndexTable.Cursor rows = byPlace.new Cursor();
+
+        int idAt(int place) {
+            return (int) rows.get(place, ID);
+        }
+
+        /** Of the series at a place; of the place after the last: the end of all blocks. */
+        int firstBlockAt(int place) {
+            return (int) rows.get(place, FIRST_BLOCK);
+        }
+    }
+
     /** The place in the order of keys of what stands at a place among sorted numbers. */
     int placeOfSorted(int sorted) {
         return (int) byId.get(sorted, PLACE);
@@ -177,11 +191,6 @@ final class SeriesTable {
 
     int firstId() {
         return firstId;
-    }
-
-    /** First block of the series that stands at a place; of the place after the last: the end. */
-    int firstBlockAt(int place) {
-        return (int) byPlace.get(place, FIRST_BLOCK);
     }
 
     /** Where a number would stand if all had the same distance. */

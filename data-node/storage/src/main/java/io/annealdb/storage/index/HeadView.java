@@ -7,7 +7,9 @@ import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -127,6 +129,18 @@ final class HeadView implements SeriesSet {
         public void forEach(RoaringBitmap some, String after, Visitor visitor) {
             RoaringBitmap known = RoaringBitmap.and(some, numbers);
             locked(() -> names.namesOf(known)).forEach(visitor);
+        }
+
+        @Override
+        public boolean forEachWithSeries(
+                RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor) {
+            RoaringBitmap known = RoaringBitmap.and(among, numbers);
+            return IntStream.range(0, size())
+                    .allMatch(
+                            at ->
+                                    visitor.test(
+                                            locked(() -> names.nameAt(at)),
+                                            locked(() -> names.seriesAt(at, known))));
         }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -142,7 +143,11 @@ final class NamePostings implements Names {
     }
 
     private int start(int at) {
-        return at == 0 ? 0 : end[at - 1];
+        return start(end, at);
+    }
+
+    private static int start(int[] ends, int at) {
+        return at == 0 ? 0 : ends[at - 1];
     }
 
     private int slot(byte[] name, int from, int to) {
@@ -171,9 +176,28 @@ final class NamePostings implements Names {
     @Override
     public RoaringBitmap of(String name, RoaringBitmap among) {
         int at = find(name);
-        return at < 0
-                ? new RoaringBitmap()
-                : RoaringBitmap.and(series[at] >= 0 ? series(at) : shared[~series[at]], among);
+        return at < 0 ? new RoaringBitmap() : seriesAt(at, among);
+    }
+
+    /** Those of some series that have the name of a number. */
+    RoaringBitmap seriesAt(int at, RoaringBitmap among) {
+        return RoaringBitmap.and(series[at] >= 0 ? series(at) : shared[~series[at]], among);
+    }
+
+    String nameAt(int at) {
+        return name(text, end, at);
+    }
+
+    private static String name(byte[] texts, int[] ends, int at) {
+        return new String(
+                texts, start(ends, at), ends[at] - start(ends, at), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public boolean forEachWithSeries(
+            RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor) {
+        return IntStream.range(0, count)
+                .allMatch(at -> visitor.test(nameAt(at), seriesAt(at, among)));
     }
 
     /** Grows with each series after the first. */
@@ -209,7 +233,7 @@ final class NamePostings implements Names {
         return candidates.filter(
                 at -> {
                     step.run();
-                    return at >= 0 && pattern.find(texts, at == 0 ? 0 : ends[at - 1], ends[at]);
+                    return at >= 0 && pattern.find(texts, start(ends, at), ends[at]);
                 });
     }
 
@@ -271,9 +295,7 @@ final class NamePostings implements Names {
             int last = -1;
             for (int at = numbers.nextSetBit(0); at >= 0; at = numbers.nextSetBit(at + 1)) {
                 if (last < 0 || !isAbove(at, last)) {
-                    String name =
-                            new String(
-                                    texts, start(at), ends[at] - start(at), StandardCharsets.UTF_8);
+                    String name = name(texts, ends, at);
                     last = !visitor.name(name) && Names.ordersAsBytes(name) ? at : last;
                 }
             }
@@ -281,12 +303,13 @@ final class NamePostings implements Names {
 
         private boolean isAbove(int at, int other) {
             return Arrays.compareUnsigned(
-                            texts, start(at), ends[at], texts, start(other), ends[other])
+                            texts,
+                            start(ends, at),
+                            ends[at],
+                            texts,
+                            start(ends, other),
+                            ends[other])
                     > 0;
-        }
-
-        private int start(int at) {
-            return at == 0 ? 0 : ends[at - 1];
         }
     }
 

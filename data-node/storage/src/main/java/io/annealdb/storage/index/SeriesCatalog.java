@@ -5,6 +5,7 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
+import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.PatternMatches;
 import io.annealdb.storage.series.Selection;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -209,6 +211,33 @@ public final class SeriesCatalog {
             found.andNot(gone.numbers());
         }
         return found;
+    }
+
+    /**
+     * Groups some series by their measurement and some tags, without a look at their keys.
+     *
+     * @param some at least one
+     * @param measurement that of all of them, if it is known
+     * @param heapLeft in bytes; the groups take some until they are closed
+     * @return empty where that costs more than their keys, or cannot be done
+     */
+    public Optional<TagGroups> groups(
+            RoaringBitmap some,
+            Optional<String> measurement,
+            List<String> tags,
+            Semaphore heapLeft,
+            Runnable checkpoint) {
+        TagGrouping grouping = new TagGrouping(some, measurement, tags, heapLeft, checkpoint);
+        try {
+            forEachSet(true, grouping::add);
+        } catch (DamagedSeriesException e) {
+            grouping.abandon();
+            return Optional.empty(); // the file has reported it, and its keys may be intact
+        } catch (RuntimeException | Error e) {
+            grouping.abandon();
+            throw e;
+        }
+        return grouping.finish();
     }
 
     /** The tags that some series of one measurement have. */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -74,12 +75,14 @@ final class FileNames implements Names {
 
     /** Those of some series that have a term. */
     static RoaringBitmap of(SortedTable table, byte[] term, RoaringBitmap among) {
-        RoaringBitmap found = new RoaringBitmap();
         TableCursor cursor = table.cursor();
-        if (cursor.seekExactly(term)) {
-            Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo(), among);
-            found.and(among);
-        }
+        return cursor.seekExactly(term) ? seriesAt(cursor, among) : new RoaringBitmap();
+    }
+
+    private static RoaringBitmap seriesAt(TableCursor cursor, RoaringBitmap among) {
+        RoaringBitmap found = new RoaringBitmap();
+        Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo(), among);
+        found.and(among);
         return found;
     }
 
@@ -168,6 +171,19 @@ final class FileNames implements Names {
                 if (!visitor.name(name) && Names.ordersAsBytes(name)) {
                     break;
                 }
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public boolean forEachWithSeries(
+            RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor) {
+        TableCursor cursor = table.cursor();
+        boolean more = cursor.seek(start, start.length);
+        for (; more && startsWith(cursor, start); more = cursor.next()) {
+            if (isName(cursor) && !visitor.test(name(cursor), seriesAt(cursor, among))) {
+                return false;
             }
         }
         return true;

@@ -2,6 +2,7 @@ package io.annealdb.storage.series;
 
 import io.annealdb.points.regex.TextPattern;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Texts, and which series have each: the measurements, or the values of a tag. */
@@ -58,6 +59,14 @@ public interface Names {
         forEach(series, after, visitor);
         return true;
     }
+
+    /**
+     * Visits all names, each with those of some series that have it: perhaps none.
+     *
+     * @param visitor returns false to end it
+     * @return false if the visitor has
+     */
+    boolean forEachWithSeries(RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor);
 
     /**
      * Whether the names that are above one by their bytes are above it as texts too. The orders of

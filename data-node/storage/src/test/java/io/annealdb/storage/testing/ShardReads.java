@@ -2,6 +2,8 @@ package io.annealdb.storage.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Page;
 import io.annealdb.points.RowSink;
@@ -24,6 +26,7 @@ import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -93,11 +96,49 @@ public final class ShardReads {
                         Long.MIN_VALUE,
                         Long.MAX_VALUE,
                         ascending);
+        assertSameByTags(view, scan, List.of("host"), ascending ? 1 : 3);
         List<Point> all = points(view.parts(scan, 3));
         if (!all.isEmpty()) {
             int at = new Random(all.size()).nextInt(all.size());
             assertThat(points(view.partsAfter(scan, all.get(at).series, all.get(at).time, 3)))
                     .isEqualTo(all.subList(at + 1, all.size()));
+        }
+    }
+
+    /** A reader of groups gets the same values in each, in no more parts than it has asked for. */
+    public static void assertSameByTags(
+            ShardView view, ShardView.Scan scan, List<String> tags, int partsMax) {
+        List<ShardView.Part> parts = view.partsByTags(scan, tags, partsMax);
+        assertThat(parts).hasSizeLessThanOrEqualTo(partsMax);
+        assertThat(valuesByGroup(parts, tags)).isEqualTo(valuesByGroup(view.parts(scan, 1), tags));
+    }
+
+    private record GroupValue(List<String> group, int field, long time, Object value) {}
+
+    private static Multiset<GroupValue> valuesByGroup(
+            List<ShardView.Part> parts, List<String> tags) {
+        Multiset<GroupValue> values = HashMultiset.create();
+        for (ShardView.Part part : parts) {
+            part.rows().forEachRemaining(run -> addValues(run, tags, values));
+        }
+        return values;
+    }
+
+    private static void addValues(SeriesColumns run, List<String> tags, Multiset<GroupValue> to) {
+        List<String> group = new ArrayList<>(List.of(run.series().measurement()));
+        tags.forEach(tag -> group.add(run.series().tag(tag)));
+        for (int field = 0; field < run.columns().length; field++) {
+            SeriesColumns.Column column = run.columns()[field];
+            for (int row = 0; row < run.size(); row++) {
+                if (column.has(row)) {
+                    long bits = column.bits()[row];
+                    Object value =
+                            column.texts() == null
+                                    ? bits
+                                    : Arrays.hashCode(column.texts()[(int) bits]);
+                    to.add(new GroupValue(group, field, run.times()[row], value));
+                }
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.SeriesKey;
 import java.util.List;
-import java.util.Set;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -21,12 +20,6 @@ interface Candidates extends Iterable<Candidate> {
 
     /** The key of any series of the shard. */
     SeriesKey key(int id);
-
-    /** Of the series. */
-    Set<String> measurements();
-
-    /** Those with a higher key; not to be asked of a part. */
-    Candidates after(SeriesKey key);
 
     /** The same series in parts of about the same size, one after another. */
     List<Candidates> parts(int partsMax);

@@ -71,7 +71,8 @@ final class KeySources {
         return listing.inOrder(some, sources);
     }
 
-    private static List<BlockFile> mostSharedFirst(List<ShardFile> files, RoaringBitmap series) {
+    /** Those that have most of some series first. */
+    static List<BlockFile> mostSharedFirst(List<ShardFile> files, RoaringBitmap series) {
         return files.stream()
                 .map(ShardFile::file)
                 .map(file -> Map.entry(file, RoaringBitmap.andCardinality(file.ids(), series)))

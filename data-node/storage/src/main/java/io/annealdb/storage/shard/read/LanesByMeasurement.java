@@ -3,6 +3,7 @@ package io.annealdb.storage.shard.read;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.SeriesKey;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The lanes of a scan: most scans read one measurement, so that no series need be asked for its.
@@ -14,6 +15,10 @@ final class LanesByMeasurement {
     LanesByMeasurement(Map<String, ScanLanes> lanes) {
         this.lanes = lanes;
         this.only = lanes.size() == 1 ? lanes.values().iterator().next() : null;
+    }
+
+    Set<String> measurements() {
+        return lanes.keySet();
     }
 
     boolean isOfOne() {

@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Series whose keys are in memory. */
-final class ListedCandidates implements Candidates {
+final class ListedCandidates implements KeyedCandidates {
     private final int[] ids;
     private final int from;
     private final int to;
@@ -106,7 +106,7 @@ final class ListedCandidates implements Candidates {
     }
 
     @Override
-    public Candidates after(SeriesKey key) {
+    public KeyedCandidates after(SeriesKey key) {
         int low = from;
         int high = to;
         while (low < high) {

@@ -53,6 +53,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
     private final SnapshotSeries all;
     private final List<SnapshotSeries> byTime = new CopyOnWriteArrayList<>(); // with all
+    private final List<GroupedScan> groupedScans = new ArrayList<>(0);
     private SeriesReader probe; // null until it is needed
 
     private ComparedCells cells; // null until asked for
@@ -235,7 +236,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     @Override
     public ScanCost cost(SeriesPredicate predicate, long minTime, long maxTime) {
         SnapshotSeries within = between(minTime, maxTime);
-        RoaringBitmap ids = within.candidates(predicate, minTime, maxTime).numbers();
+        RoaringBitmap ids = within.numbers(predicate, minTime, maxTime);
         return CostTally.exact(within.snapshot(), ids, minTime, maxTime);
     }
 
@@ -341,15 +342,31 @@ public final class LocalView extends IndexedNames implements ShardView {
         }
         ShardProgress progress = progressOf(scan);
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
-        Candidates series = within.unanswered(scan, progress);
+        KeyedCandidates series = within.inOrder(within.unanswered(scan, progress));
         return parts(scan, within.snapshot(), series, progress, partsMax);
+    }
+
+    @Override
+    public List<Part> partsByTags(Scan scan, List<String> tags, int partsMax) {
+        if (scan.minTime() > scan.maxTime()) {
+            return List.of();
+        }
+        ShardProgress progress = progressOf(scan);
+        SnapshotSeries within = between(scan.minTime(), scan.maxTime());
+        RoaringBitmap series = within.unanswered(scan, progress);
+        Optional<GroupedScan> grouped = GroupedScan.of(within, index, scan, series, tags);
+        if (grouped.isEmpty()) {
+            return parts(scan, within.snapshot(), within.inOrder(series), progress, partsMax);
+        }
+        groupedScans.add(grouped.get());
+        return grouped.get().parts(lanes(scan, grouped.get().measurements()), progress, partsMax);
     }
 
     @Override
     public List<Part> partsAfter(Scan scan, SeriesKey series, long time, int partsMax) {
         List<Part> parts = new ArrayList<>(parts(scan.restOf(series, time), 1));
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
-        Candidates later =
+        KeyedCandidates later =
                 within.candidates(scan.series(), scan.minTime(), scan.maxTime()).after(series);
         parts.addAll(parts(scan.unranked(), within.snapshot(), later, null, partsMax));
         return parts;
@@ -365,24 +382,32 @@ public final class LocalView extends IndexedNames implements ShardView {
      * @param progress null unless the scan has one
      */
     private List<Part> parts(
-            Scan scan, Snapshot within, Candidates series, ShardProgress progress, int partsMax) {
+            Scan scan,
+            Snapshot within,
+            KeyedCandidates series,
+            ShardProgress progress,
+            int partsMax) {
         if (series.size() == 0) {
             return List.of();
         }
-        Map<String, ScanLanes> lanesOf = new HashMap<>();
-        for (String name : measurements(scan.series(), series)) {
-            lanesOf.put(name, ScanLanes.of(scan, fields(name)));
-        }
-        LanesByMeasurement lanes = new LanesByMeasurement(lanesOf);
+        LanesByMeasurement lanes = lanes(scan, measurements(scan.series(), series));
         int count = PartCount.of(scan, within, series, partsMax);
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
             parts.add(new SnapshotPart(within, some, lanes, scan, progress));
         }
         if (progress != null) {
-            progress.start(lanesOf.keySet(), parts.size());
+            progress.start(lanes.measurements(), parts.size());
         }
         return parts;
+    }
+
+    private LanesByMeasurement lanes(Scan scan, Set<String> measurements) {
+        Map<String, ScanLanes> lanesOf = new HashMap<>();
+        for (String name : measurements) {
+            lanesOf.put(name, ScanLanes.of(scan, fields(name)));
+        }
+        return new LanesByMeasurement(lanesOf);
     }
 
     @Override
@@ -440,13 +465,14 @@ public final class LocalView extends IndexedNames implements ShardView {
     public void close() {
         if (!closed) {
             closed = true;
+            groupedScans.forEach(GroupedScan::close);
             byTime.forEach(SnapshotSeries::close);
             snapshot.close();
         }
     }
 
     /** Those of the series, and perhaps more: to find out which have any, all names are walked. */
-    private static Set<String> measurements(SeriesPredicate predicate, Candidates series) {
+    private static Set<String> measurements(SeriesPredicate predicate, KeyedCandidates series) {
         return predicate.onlyMeasurements(2L * series.size()).orElseGet(series::measurements);
     }
 }

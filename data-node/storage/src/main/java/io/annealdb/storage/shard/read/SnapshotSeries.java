@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.index.KeysInMemory;
@@ -7,6 +8,7 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Which series of a snapshot match a predicate, and their order. For one thread. */
@@ -32,7 +34,8 @@ final class SnapshotSeries {
     private volatile KeySources keySources; // null until it is needed
     private RoaringBitmap ids;
     private SeriesPredicate lastPredicate; // null before the first
-    private Candidates lastCandidates;
+    private RoaringBitmap lastNumbers;
+    private KeyedCandidates lastCandidates; // of these; null until asked for
     private long lastFrom;
     private long lastTo;
 
@@ -79,8 +82,7 @@ final class SnapshotSeries {
 
     /** Without series that are deleted in a range of time, where finding these pays. */
     RoaringBitmap surviving(RoaringBitmap found, long from, long to) {
-        int deletes = snapshot.kept().size();
-        if (deletes == 0 || found.getCardinality() / SERIES_PER_DELETE < deletes) {
+        if (snapshot.kept().size() == 0 || !selectsDeletesFor(found.getCardinality())) {
             return found;
         }
         SurvivingSeries surviving =
@@ -89,18 +91,30 @@ final class SnapshotSeries {
         return surviving.ids();
     }
 
-    /** Those of the last call stay: whoever asks for a cost reads these series next. */
-    Candidates candidates(SeriesPredicate predicate, long from, long to) {
+    /** Whether it pays a scan of so many series to select those that deletes name. */
+    boolean selectsDeletesFor(int series) {
+        return series / SERIES_PER_DELETE >= snapshot.kept().size();
+    }
+
+    /**
+     * Those that a scan reads; not to be changed. Those of the last call stay: whoever asks for a
+     * cost reads these series next.
+     */
+    RoaringBitmap numbers(SeriesPredicate predicate, long from, long to) {
         if (!isLast(predicate, from, to)) {
             remember(predicate, from, to, pruned(select(predicate), from, to));
         }
-        return lastCandidates;
+        return lastNumbers;
+    }
+
+    KeyedCandidates candidates(SeriesPredicate predicate, long from, long to) {
+        return inOrder(numbers(predicate, from, to));
     }
 
     /** Whether the scan's series were just selected, and are too few to be pruned. */
     boolean isKnownToBeSmall(ShardView.Scan scan) {
         return isLast(scan.series(), scan.minTime(), scan.maxTime())
-                && lastCandidates.size() < PRUNED_MIN;
+                && lastNumbers.getCardinality() < PRUNED_MIN;
     }
 
     private boolean isLast(SeriesPredicate predicate, long from, long to) {
@@ -108,7 +122,8 @@ final class SnapshotSeries {
     }
 
     private void remember(SeriesPredicate predicate, long from, long to, RoaringBitmap found) {
-        lastCandidates = inOrder(found);
+        lastNumbers = readable(found);
+        lastCandidates = null;
         lastPredicate = predicate;
         lastFrom = from;
         lastTo = to;
@@ -119,23 +134,45 @@ final class SnapshotSeries {
     }
 
     /**
-     * The series of a scan that no other shard has answered.
+     * The series of a scan that no other shard has answered; not to be changed.
      *
      * @param progress null unless the scan has one
      */
-    Candidates unanswered(ShardView.Scan scan, ShardProgress progress) {
+    RoaringBitmap unanswered(ShardView.Scan scan, ShardProgress progress) {
         if (!hasAnswers(progress)) {
-            return candidates(scan.series(), scan.minTime(), scan.maxTime());
+            return numbers(scan.series(), scan.minTime(), scan.maxTime());
         }
         RoaringBitmap found = select(scan.series());
         progress.removeAnswered(found);
-        return inOrder(pruned(found, scan.minTime(), scan.maxTime()));
+        return readable(pruned(found, scan.minTime(), scan.maxTime()));
     }
 
-    private Candidates inOrder(RoaringBitmap found) {
+    private RoaringBitmap readable(RoaringBitmap found) {
         if (!isLookedFor(found)) {
             keepHeld(found);
         }
+        return found;
+    }
+
+    /**
+     * @param some that a scan reads; not to be changed from here on
+     */
+    KeyedCandidates inOrder(RoaringBitmap some) {
+        if (some != lastNumbers) {
+            return sorted(some);
+        }
+        if (lastCandidates == null) {
+            lastCandidates = sorted(some);
+        }
+        return lastCandidates;
+    }
+
+    /** The key of any series of the snapshot, by its number; for any thread. */
+    IntFunction<SeriesKey> keys() {
+        return keySources().listing()::key;
+    }
+
+    private KeyedCandidates sorted(RoaringBitmap found) {
         KeysInMemory known = index.keysInMemory();
         if (known.hasAll(found)) {
             newestKeys = known;

@@ -19,7 +19,7 @@ import org.roaringbitmap.RoaringBitmap;
  * Series with keys in the files of the index: each part of a scan finds their order while it reads,
  * so that all threads share that work, and each key is read once.
  */
-final class WalkedCandidates implements Candidates {
+final class WalkedCandidates implements KeyedCandidates {
     private final SeriesIndex index;
     private final SeriesListing listing;
     private final RoaringBitmap numbers;
@@ -83,11 +83,11 @@ final class WalkedCandidates implements Candidates {
     }
 
     @Override
-    public Candidates after(SeriesKey key) {
+    public KeyedCandidates after(SeriesKey key) {
         return within(KeyRange.after(key.bytes()), size);
     }
 
-    private Candidates within(KeyRange keys, int count) {
+    private KeyedCandidates within(KeyRange keys, int count) {
         return new WalkedCandidates(index, listing, numbers, series, keys, count);
     }
 

@@ -71,7 +71,7 @@ public final class KeptDeletes {
 
     /** Those that may hide something of a series in a stretch of time. */
     public List<Delete> reaching(SeriesKey key, long from, long to) {
-        return index.get().index().of(key, from, to);
+        return kept.isEmpty() ? List.of() : index.get().index().of(key, from, to);
     }
 
     /**

@@ -76,10 +76,15 @@ public record Snapshot(
                 files, active, activeMark, flushing, flushingMark, kept, undeleted, check);
     }
 
+    /** The same with some of its files and deletes; not to be closed. */
+    public Snapshot with(List<ShardFile> some, KeptDeletes deletes) {
+        return new Snapshot(
+                some, active, activeMark, flushing, flushingMark, deletes, undeleted, checkpoint);
+    }
+
     /** The same without its files; not to be closed. */
     public Snapshot withoutFiles() {
-        return new Snapshot(
-                List.of(), active, activeMark, flushing, flushingMark, kept, undeleted, checkpoint);
+        return with(List.of(), kept);
     }
 
     /**
@@ -109,17 +114,7 @@ public record Snapshot(
         if (hasCachedRows() && !overlaps(active, times) && !overlaps(flushing, times)) {
             return ofFiles(within, kept).withCheckpoint(checkpoint);
         }
-        return within.size() == files.size()
-                ? this
-                : new Snapshot(
-                        within,
-                        active,
-                        activeMark,
-                        flushing,
-                        flushingMark,
-                        kept,
-                        undeleted,
-                        checkpoint);
+        return within.size() == files.size() ? this : with(within, kept);
     }
 
     private static boolean overlaps(RowCache cache, Times times) {

@@ -1,0 +1,106 @@
+package io.annealdb.data.influxd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.annealdb.data.node.RealCluster;
+import io.annealdb.storage.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Aggregates read the series of a cache in the order of their keys, and thousands in files without
+ * their keys, file by file. Both give the same answers, also among many equal times and values.
+ */
+@Tag("long")
+class GroupsOfManySeriesTest {
+    private static final int PODS = 12_000;
+    private static final List<String> CALLS =
+            List.of(
+                    "count(f), sum(f), spread(i), mean(i)",
+                    "max(i)",
+                    "min(f), pod",
+                    "first(s)",
+                    "last(i), last(f)",
+                    "last(f), pod",
+                    "median(f), mode(i), mode(s), percentile(i, 90)",
+                    "percentile(f, 50)",
+                    "distinct(i)",
+                    "count(distinct(s))",
+                    "top(i, 3)",
+                    "bottom(f, app, 2)");
+    private static final List<String> SOURCES =
+            List.of(
+                    "m WHERE time >= 0",
+                    "/./ WHERE time >= 0 AND app != 'a1'",
+                    "m WHERE time >= 10s AND i > 2",
+                    "m WHERE time >= 0 AND (i > 2 OR app = 'a0')");
+    private static final List<String> GROUPS =
+            List.of("", " GROUP BY zone", " GROUP BY time(20s), app, zone ORDER BY time DESC");
+
+    @TempDir private Path dir;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "4k"})
+    void answersAreTheSameFromACacheAndFromFiles(String queryBuffer) throws Exception {
+        try (RealCluster cluster = new RealCluster(dir, 1)) {
+            cluster.with("cluster.query-buffer-size", queryBuffer).start(1);
+            InfluxApi api = new InfluxApi(cluster.node(1).httpAddress().getPort());
+            api.query("", "CREATE DATABASE files; CREATE DATABASE cache");
+            for (int round = 0; round < 3; round++) {
+                write(api, "files", round);
+                for (Shard shard : cluster.copies(1)) {
+                    if (shard.spec().database().equals("files")) {
+                        shard.flush();
+                    }
+                }
+                write(api, "cache", round);
+            }
+
+            for (String statement : statements()) {
+                JsonNode expected = api.query("cache", statement);
+                assertThat(expected.findValue("values")).as(statement).isNotNull();
+                assertThat(api.query("files", statement)).as(statement).isEqualTo(expected);
+            }
+        }
+    }
+
+    /** A pod has one or two rows, in one or two rounds; sums of its floats are exact. */
+    private static void write(InfluxApi api, String database, int round) throws IOException {
+        Random random = new Random(round);
+        StringBuilder lines = new StringBuilder();
+        for (int pod = round * PODS / 4; pod < (round + 2) * PODS / 4; pod++) {
+            lines.append(pod % 9 == 0 ? "n" : "m").append(",app=a").append(pod % 4);
+            lines.append(",pod=").append(Integer.toHexString(pod * 0x9E3779B1));
+            lines.append(pod % 13 == 0 ? "" : ",zone=z" + pod % 5);
+            lines.append(
+                    " f=%d.5,i=%di,s=\"%d\" %d000000000\n"
+                            .formatted(
+                                    random.nextInt(9),
+                                    random.nextInt(9),
+                                    random.nextInt(9),
+                                    10 * (1 + round + 3 * random.nextInt(2))));
+        }
+        assertThat(api.write("db=" + database, lines.toString())).isEqualTo("204 ");
+    }
+
+    private static List<String> statements() {
+        List<String> statements = new ArrayList<>();
+        for (String calls : CALLS) {
+            for (String source : SOURCES) {
+                for (String groups : GROUPS) {
+                    statements.add(
+                            "SELECT %s FROM %s AND time < 80s%s".formatted(calls, source, groups));
+                }
+            }
+        }
+        return statements;
+    }
+}

@@ -1,0 +1,13 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.SeriesKey;
+import java.util.Set;
+
+/** Series that come under their own keys. */
+interface KeyedCandidates extends Candidates {
+    /** Of the series. */
+    Set<String> measurements();
+
+    /** Those with a higher key; not to be asked of a part. */
+    KeyedCandidates after(SeriesKey key);
+}

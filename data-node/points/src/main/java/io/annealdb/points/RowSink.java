@@ -9,6 +9,11 @@ public interface RowSink {
      */
     boolean takes(SeriesSummary summary);
 
+    /** False if it {@link #takes} no summary of these times, so that none need be read. */
+    default boolean mayTake(long minTime, long maxTime) {
+        return true;
+    }
+
     /**
      * @param rows good until this returns
      */

@@ -112,6 +112,11 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     @Override
+    public boolean mayTake(long minTime, long maxTime) {
+        return takesSummaries && groups().isOneBucket(minTime, maxTime);
+    }
+
+    @Override
     public void take(SeriesColumns run) {
         SeriesColumns columns = reader().read(run);
         SeriesColumns counted =

@@ -99,14 +99,18 @@ final class HeldGroups {
 
     /** As {@link GroupStates#takes}. */
     boolean takes(int group, SeriesSummary run, ColumnReader reader) {
-        long start = cutter().bucket(run.minTime());
-        if (cutter().bucket(run.maxTime()) != start) {
+        if (!isOneBucket(run.minTime(), run.maxTime())) {
             return false;
         }
+        long start = cutter().bucket(run.minTime());
         Stretch to = beginChange(group, expectedBuckets(run.rows()));
         boolean taken = to.states.takes(to.group, start, run, reader);
         endChange(group);
         return taken;
+    }
+
+    boolean isOneBucket(long minTime, long maxTime) {
+        return cutter().bucket(minTime) == cutter().bucket(maxTime);
     }
 
     private RunCutter cutter() {

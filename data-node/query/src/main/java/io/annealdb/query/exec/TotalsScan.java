@@ -84,6 +84,11 @@ final class TotalsScan {
                     }
 
                     @Override
+                    public boolean mayTake(long minTime, long maxTime) {
+                        return totals.mayTake(minTime, maxTime);
+                    }
+
+                    @Override
                     public void take(SeriesColumns rows) {
                         holding.accept(0);
                         totals.take(rows);

@@ -13,11 +13,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Aggregates read the series of a cache in the order of their keys, and thousands in files without
- * their keys, file by file. Both give the same answers, also among many equal times and values.
+ * Aggregates read thousands of series without their keys, and in another order. That changes no
+ * answer, also among many equal times and values.
  */
 @Tag("long")
 class GroupsOfManySeriesTest {
@@ -45,35 +45,35 @@ class GroupsOfManySeriesTest {
     private static final List<String> GROUPS =
             List.of("", " GROUP BY zone", " GROUP BY time(20s), app, zone ORDER BY time DESC");
 
+    /** All rows meet it. */
+    private static final String NEEDS_KEYS = "WHERE (i >= 0 OR pod = 'none') AND";
+
     @TempDir private Path dir;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "4k"})
-    void answersAreTheSameFromACacheAndFromFiles(String queryBuffer) throws Exception {
+    @CsvSource({"0, 4", "4k, 1"})
+    void answersAreThoseOfAScanByKeys(String queryBuffer, int sources) throws Exception {
         try (RealCluster cluster = new RealCluster(dir, 1)) {
             cluster.with("cluster.query-buffer-size", queryBuffer).start(1);
             InfluxApi api = new InfluxApi(cluster.node(1).httpAddress().getPort());
-            api.query("", "CREATE DATABASE files; CREATE DATABASE cache");
+            api.query("", "CREATE DATABASE d");
             for (int round = 0; round < 3; round++) {
-                write(api, "files", round);
                 for (Shard shard : cluster.copies(1)) {
-                    if (shard.spec().database().equals("files")) {
-                        shard.flush();
-                    }
+                    shard.flush();
                 }
-                write(api, "cache", round);
+                write(api, round);
             }
 
-            for (String statement : statements()) {
-                JsonNode expected = api.query("cache", statement);
-                assertThat(expected.findValue("values")).as(statement).isNotNull();
-                assertThat(api.query("files", statement)).as(statement).isEqualTo(expected);
+            for (String statement : statements(SOURCES.subList(0, sources))) {
+                JsonNode byKeys = api.query("d", statement.replace("WHERE", NEEDS_KEYS));
+                assertThat(byKeys.findValue("values")).as(statement).isNotNull();
+                assertThat(api.query("d", statement)).as(statement).isEqualTo(byKeys);
             }
         }
     }
 
     /** A pod has one or two rows, in one or two rounds; sums of its floats are exact. */
-    private static void write(InfluxApi api, String database, int round) throws IOException {
+    private static void write(InfluxApi api, int round) throws IOException {
         Random random = new Random(round);
         StringBuilder lines = new StringBuilder();
         for (int pod = round * PODS / 4; pod < (round + 2) * PODS / 4; pod++) {
@@ -88,13 +88,13 @@ class GroupsOfManySeriesTest {
                                     random.nextInt(9),
                                     10 * (1 + round + 3 * random.nextInt(2))));
         }
-        assertThat(api.write("db=" + database, lines.toString())).isEqualTo("204 ");
+        assertThat(api.write("db=d", lines.toString())).isEqualTo("204 ");
     }
 
-    private static List<String> statements() {
+    private static List<String> statements(List<String> sources) {
         List<String> statements = new ArrayList<>();
         for (String calls : CALLS) {
-            for (String source : SOURCES) {
+            for (String source : sources) {
                 for (String groups : GROUPS) {
                     statements.add(
                             "SELECT %s FROM %s AND time < 80s%s".formatted(calls, source, groups));

@@ -37,6 +37,11 @@ final class FieldsTaken implements RowSink {
     }
 
     @Override
+    public boolean mayTake(long minTime, long maxTime) {
+        return sink.mayTake(minTime, maxTime);
+    }
+
+    @Override
     public void take(SeriesColumns rows) {
         sink.take(rows);
         note(rows);

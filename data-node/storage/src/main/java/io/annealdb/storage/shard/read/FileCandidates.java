@@ -16,7 +16,7 @@ import org.roaringbitmap.RoaringBitmap;
  * Series of one block file in its order, which is that of their keys. Their keys are not read: each
  * comes under that of its group.
  */
-final class FileCandidates implements Candidates {
+final class FileCandidates implements SortedCandidates {
     private static final int BATCH_SERIES = 128;
 
     /**

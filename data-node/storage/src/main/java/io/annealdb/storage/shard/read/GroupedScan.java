@@ -19,8 +19,8 @@ import org.roaringbitmap.RoaringBitmap;
 /**
  * A scan of many series in few groups that reads no keys, which are half of what a series with few
  * rows costs. Postings give the groups, and block files an order: first all series of the file that
- * has most of them, then those of the next. Series that are in no file, or that a delete may reach,
- * come last and under their own keys.
+ * has most of them, then those of the next, then those that are in caches alone. Series that a
+ * delete may reach come last, and under their own keys.
  */
 final class GroupedScan implements AutoCloseable {
     /** With fewer series, their keys cost no more than the postings of their tags. */
@@ -66,7 +66,7 @@ final class GroupedScan implements AutoCloseable {
             return Optional.empty();
         }
         Snapshot snapshot = within.snapshot();
-        RoaringBitmap grouped = RoaringBitmap.and(series, snapshot.withoutCaches().ids());
+        RoaringBitmap grouped = series.clone();
         removeDeleted(grouped, snapshot, index, scan);
         if (grouped.getCardinality() < Math.max(SERIES_MIN, count / 2)) {
             return Optional.empty();
@@ -146,6 +146,9 @@ final class GroupedScan implements AutoCloseable {
                                 undeleted(snapshot, here),
                                 FileCandidates.of(file, here, groups, within.keys())));
             }
+        }
+        if (!left.isEmpty()) {
+            sources.add(new Source(undeleted(snapshot, left), new CacheCandidates(left, groups)));
         }
         RoaringBitmap rest = RoaringBitmap.andNot(all, grouped);
         if (!rest.isEmpty()) {

@@ -3,8 +3,8 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.SeriesKey;
 import java.util.Set;
 
-/** Series that come under their own keys. */
-interface KeyedCandidates extends Candidates {
+/** Sorted series that come under their own keys. */
+interface KeyedCandidates extends SortedCandidates {
     /** Of the series. */
     Set<String> measurements();
 

@@ -34,13 +34,13 @@ final class SeriesPlaces {
     /** For series each of which is looked for, in their order. */
     static SeriesPlaces of(Snapshot snapshot, Candidates series) {
         SeriesPlaces places = new SeriesPlaces(snapshot);
-        if (series.size() >= FOLLOWED_MIN) {
-            places.follow(series);
+        if (series.size() >= FOLLOWED_MIN && series instanceof SortedCandidates sorted) {
+            places.follow(sorted);
         }
         return places;
     }
 
-    private void follow(Candidates series) {
+    private void follow(SortedCandidates series) {
         open();
         RoaringBitmap numbers = series.numbers();
 

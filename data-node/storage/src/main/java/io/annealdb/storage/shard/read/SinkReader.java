@@ -72,6 +72,9 @@ final class SinkReader {
     }
 
     private boolean takesSummary(Candidate series, ScanLanes lanes, Run run) {
+        if (!sink.mayTake(run.minTime(), run.maxTime())) {
+            return false;
+        }
         SeriesSummary summary = lanes.summary(series.key(), run);
         return summary != null && sink.takes(summary);
     }

@@ -114,17 +114,18 @@ class GroupedScanTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 8})
-    void onlySeriesThatAreInNoFileComeUnderTheirOwnKeys(int parts) throws IOException {
+    void seriesOfSeveralFilesAndOfACacheComeUnderTheKeysOfTheirGroups(int parts)
+            throws IOException {
         storeInFile(pods(0, PODS / 2), 5);
         index.pack();
         storeInFile(pods(PODS / 4, PODS), 5);
         storeInFile(pods(0, 90), 6);
         store(pods(PODS - 50, PODS + 30), 7);
 
-        assertThat(withOwnKey(read(EVERY, List.of("app", "none", "zone"), parts))).isEqualTo(30);
-        assertThat(withOwnKey(read(ONLY_M, List.of(), parts))).isEqualTo(26);
+        assertThat(withOwnKey(read(EVERY, List.of("app", "none", "zone"), parts))).isZero();
+        assertThat(withOwnKey(read(ONLY_M, List.of(), parts))).isZero();
         SeriesPredicate most = new SeriesPredicate.Not(new SeriesPredicate.TagIs("app", "a1"));
-        assertThat(withOwnKey(read(most, ZONE, parts))).isEqualTo(20);
+        assertThat(withOwnKey(read(most, ZONE, parts))).isZero();
     }
 
     /** The last digits of a sum of floats depend on both. */

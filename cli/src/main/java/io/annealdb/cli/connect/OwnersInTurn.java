@@ -3,7 +3,6 @@ package io.annealdb.cli.connect;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.image.Owner;
-import io.annealdb.image.ShardInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -21,14 +20,10 @@ public final class OwnersInTurn {
     }
 
     /**
+     * @param owners in the order in which they are asked; those for which hints wait are asked
+     *     again
      * @return why none of them has given it; empty if one has
      */
-    public static Optional<String> read(ClusterImage image, ShardInfo shard, Reading reading)
-            throws IOException {
-        return read(image, shard.owners(), new HintRetries(0), reading);
-    }
-
-    /** The same of owners in an order; those for which hints wait are asked again. */
     public static Optional<String> read(
             ClusterImage image, List<Owner> owners, HintRetries retries, Reading reading)
             throws IOException {

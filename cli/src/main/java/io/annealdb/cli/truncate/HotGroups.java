@@ -1,6 +1,7 @@
 package io.annealdb.cli.truncate;
 
 import io.annealdb.cli.connect.DataNodes;
+import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwnersInTurn;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.image.ClusterImage;
@@ -26,6 +27,9 @@ public final class HotGroups {
     /** Longer than a change of the image takes to reach every node, and clocks differ. */
     private static final Duration AHEAD = Duration.ofMinutes(1);
 
+    /** Ten seconds: the wait for hints is taken from {@link #AHEAD}. */
+    private static final int HINT_PAUSES_MAX = 40;
+
     private static final String INTERNAL = "_internal";
 
     /**
@@ -42,6 +46,7 @@ public final class HotGroups {
     private final DataNodes data;
     private final ClusterImage image;
     private final long now;
+    private final HintRetries retries = new HintRetries(HINT_PAUSES_MAX);
 
     public HotGroups(DataNodes data, ClusterImage image, Instant now) {
         this.data = data;
@@ -88,7 +93,8 @@ public final class HotGroups {
         long[] newest = {minTime - AHEAD.toNanos()};
         OwnersInTurn.read(
                         image,
-                        shard,
+                        shard.owners(),
+                        retries,
                         node -> {
                             Iterator<byte[]> runs = data.exportLines(node, request);
                             while (runs.hasNext()) {

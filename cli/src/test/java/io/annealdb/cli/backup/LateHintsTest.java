@@ -7,6 +7,8 @@ import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwnersInTurn;
 import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Terminals;
+import io.annealdb.cli.truncate.HotGroups;
+import io.annealdb.data.local.LocalReads;
 import io.annealdb.data.node.ThreadScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
@@ -14,6 +16,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.DataNodeProto;
 import io.annealdb.proto.DatabaseProto;
+import io.annealdb.proto.ExportLinesRequest;
 import io.annealdb.proto.FilesOfShardsRequest;
 import io.annealdb.proto.ImageProto;
 import io.annealdb.proto.OwnerProto;
@@ -28,11 +31,14 @@ import io.annealdb.wire.TransportSecurity;
 import io.annealdb.wire.WireServer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,15 +46,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hints come up for the only owner of a shard after a backup or an export has begun. */
+/** Hints come up for the only owner of a shard after a command has begun to read it. */
 @Timeout(30)
 class LateHintsTest {
     private static final ShardId SHARD = new ShardId(5);
+    private static final long GROUP_NS = Duration.ofHours(1).toNanos();
     private static final int RETRIES = 2;
     private static final String CASES =
             """
@@ -70,12 +78,12 @@ class LateHintsTest {
         RetentionPolicyProto.Builder policy =
                 RetentionPolicyProto.newBuilder()
                         .setName("autogen")
-                        .setGroupDuration(1_000_000)
+                        .setGroupDuration(GROUP_NS)
                         .setReplication(1)
                         .addGroups(
                                 ShardGroupProto.newBuilder()
                                         .setId(3)
-                                        .setEnd(1_000_000)
+                                        .setEnd(GROUP_NS)
                                         .addShards(shard));
         return ClusterImage.fromProto(
                 ImageProto.newBuilder()
@@ -101,6 +109,57 @@ class LateHintsTest {
                         .build());
     }
 
+    private interface Command {
+        void run(ClusterImage image, DataNodes data) throws IOException;
+    }
+
+    private static void serve(DataNodeGrpc.DataNodeImplBase owner, Command command)
+            throws Exception {
+        try (ThreadScheduler scheduler = new ThreadScheduler("served");
+                WireServer server =
+                        WireServer.start(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                                TransportSecurity.plaintext(),
+                                new FilesCallTest.Anybody(),
+                                scheduler,
+                                List.of(owner));
+                Channels channels =
+                        new Channels(
+                                TransportSecurity.plaintext(),
+                                new FilesCallTest.Anybody(),
+                                () -> "r")) {
+            command.run(image("127.0.0.1:" + server.port()), new DataNodes(channels));
+        }
+    }
+
+    @Test
+    void aTruncationAsksAgain() throws Exception {
+        DataNodeGrpc.DataNodeImplBase owner =
+                new DataNodeGrpc.DataNodeImplBase() {
+                    @Override
+                    public void exportLines(
+                            ExportLinesRequest request, StreamObserver<ScanChunk> out) {
+                        if (calls.incrementAndGet() == 1) {
+                            out.onError(
+                                    Status.FAILED_PRECONDITION
+                                            .withDescription(LocalReads.HINTS_WAIT)
+                                            .asRuntimeException());
+                        } else {
+                            out.onCompleted();
+                        }
+                    }
+                };
+
+        serve(
+                owner,
+                (image, data) ->
+                        assertThat(new HotGroups(data, image, Instant.EPOCH).of(Optional.empty()))
+                                .extracting(HotGroups.HotGroup::cut)
+                                .containsExactly(Optional.of(Duration.ofMinutes(1).toNanos())));
+
+        assertThat(calls).hasValue(2);
+    }
+
     @ParameterizedTest
     @CsvSource(textBlock = CASES)
     void aBackupAsksAgain(String refusal, int refusals, int asked, boolean given) throws Exception {
@@ -124,37 +183,29 @@ class LateHintsTest {
                     }
                 };
         List<String> missing = new ArrayList<>();
-        try (ThreadScheduler scheduler = new ThreadScheduler("served");
-                WireServer server =
-                        WireServer.start(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                                TransportSecurity.plaintext(),
-                                new FilesCallTest.Anybody(),
-                                scheduler,
-                                List.of(owner));
-                Channels channels =
-                        new Channels(
-                                TransportSecurity.plaintext(),
-                                new FilesCallTest.Anybody(),
-                                () -> "r")) {
-            ClusterImage image = image("127.0.0.1:" + server.port());
-            ShardPlace place = image.shard(SHARD).orElseThrow();
-            PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-            CopyRounds rounds =
-                    new CopyRounds(
-                            image,
-                            new DataNodes(channels),
-                            new BlockFiles(new FolderStore(folder), 0),
-                            new AcknowledgedWrites(
-                                    nodes -> Map.of(), List.of(), InstantSource.system()),
-                            new HintRetries(RETRIES),
-                            new ProgressLines(Terminals.plain(nowhere, nowhere)));
-            ShardCopy copy =
-                    new ShardCopy(
-                            place, Optional.empty(), place.shard().ownerNodes(), new HashMap<>());
+        serve(
+                owner,
+                (image, data) -> {
+                    ShardPlace place = image.shard(SHARD).orElseThrow();
+                    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+                    CopyRounds rounds =
+                            new CopyRounds(
+                                    image,
+                                    data,
+                                    new BlockFiles(new FolderStore(folder), 0),
+                                    new AcknowledgedWrites(
+                                            nodes -> Map.of(), List.of(), InstantSource.system()),
+                                    new HintRetries(RETRIES),
+                                    new ProgressLines(Terminals.plain(nowhere, nowhere)));
+                    ShardCopy copy =
+                            new ShardCopy(
+                                    place,
+                                    Optional.empty(),
+                                    place.shard().ownerNodes(),
+                                    new HashMap<>());
 
-            assertThat(rounds.run(List.of(copy), missing)).hasSize(given ? 1 : 0);
-        }
+                    assertThat(rounds.run(List.of(copy), missing)).hasSize(given ? 1 : 0);
+                });
         assertThat(calls).hasValue(asked);
         assertThat(missing)
                 .isEqualTo(given ? List.of() : List.of("shard 5 is not in it: data-1: " + refusal));

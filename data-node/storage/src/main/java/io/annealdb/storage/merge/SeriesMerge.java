@@ -24,7 +24,10 @@ public final class SeriesMerge {
         boolean takes(Run run);
     }
 
-    /** Shorter runs are gathered: a piece of its own would cost more than copying its rows. */
+    /**
+     * Shorter runs are gathered with those that follow: a piece of its own would cost more than
+     * copying its rows.
+     */
     private static final int ALONE_ROWS_MIN = 128;
 
     /** Shorter stretches between the rows of other runs are merged with those. */
@@ -231,9 +234,8 @@ public final class SeriesMerge {
         }
         while (nextPending < pending.size()) {
             Run run = pending.get(nextPending);
-            if (run.rows() < ALONE_ROWS_MIN
-                    || run.rows() > MergedRows.ROWS_MAX
-                    || !meetsNone(run)) {
+            boolean gathered = run.rows() < ALONE_ROWS_MIN && nextPending + 1 < pending.size();
+            if (gathered || run.rows() > MergedRows.ROWS_MAX || !meetsNone(run)) {
                 return null;
             }
             boolean taken = shortcut != Shortcut.NONE && nextIsAlone() && shortcut.takes(run);

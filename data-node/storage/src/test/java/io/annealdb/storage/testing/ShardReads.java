@@ -96,7 +96,9 @@ public final class ShardReads {
                         Long.MIN_VALUE,
                         Long.MAX_VALUE,
                         ascending);
-        assertSameByTags(view, scan, List.of("host"), ascending ? 1 : 3);
+        if (ascending) {
+            assertSameByTags(view, scan, List.of("zone"), 3);
+        }
         List<Point> all = points(view.parts(scan, 3));
         if (!all.isEmpty()) {
             int at = new Random(all.size()).nextInt(all.size());

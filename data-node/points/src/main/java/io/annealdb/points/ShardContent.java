@@ -259,13 +259,20 @@ public interface ShardContent extends NameSource {
     List<Part> parts(Scan scan, int partsMax);
 
     /**
+     * @param tags by which series are told apart
+     * @param groupsMax with more groups, about, series come in the order of their keys: in another
+     *     one each part may have every group
+     */
+    record Grouping(List<String> tags, int groupsMax) {}
+
+    /**
      * The same for a reader who needs no more of a series than its measurement and some tags.
      * Series may come in any order then, and under a key that has only these: equal for many, but
      * another object for each.
      *
      * @param scan without a ranking
      */
-    default List<Part> partsByTags(Scan scan, List<String> tags, int partsMax) {
+    default List<Part> partsByTags(Scan scan, Grouping grouping, int partsMax) {
         return parts(scan, partsMax);
     }
 }

@@ -19,6 +19,12 @@ final class TotalsScan {
     /** Where values are kept, each part may hold all of them. */
     private static final int VALUE_PARTS_MAX = 4;
 
+    /** Of all groups together, where each part may hold every group. */
+    private static final int SHARED_BUCKETS_MAX = 1 << 16;
+
+    /** So few are in several parts in any order of series. */
+    private static final int FEW_GROUPS = 16;
+
     private final Question.Totals question;
     private final Aggregation what;
     private final Holding holding;
@@ -36,7 +42,7 @@ final class TotalsScan {
                         : PARTS_A_THREAD * means.threads();
         List<ShardContent.Part> scanned =
                 what.readsOnlyGroupTags()
-                        ? copy.partsByTags(localScan(copy), what.tags(), partsMax)
+                        ? copy.partsByTags(localScan(copy), grouping(), partsMax)
                         : copy.parts(localScan(copy), partsMax);
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
@@ -50,6 +56,11 @@ final class TotalsScan {
             all.merge(some);
         }
         return all;
+    }
+
+    private ShardContent.Grouping grouping() {
+        double groups = SHARED_BUCKETS_MAX / Math.max(1, what.buckets());
+        return new ShardContent.Grouping(what.tags(), (int) Math.max(FEW_GROUPS, groups));
     }
 
     /** The rows that a shard of this node has to read. */

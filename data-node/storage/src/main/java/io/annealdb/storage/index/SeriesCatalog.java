@@ -4,6 +4,7 @@ import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.ShardContent;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
@@ -224,10 +225,10 @@ public final class SeriesCatalog {
     public Optional<TagGroups> groups(
             RoaringBitmap some,
             Optional<String> measurement,
-            List<String> tags,
+            ShardContent.Grouping by,
             Semaphore heapLeft,
             Runnable checkpoint) {
-        TagGrouping grouping = new TagGrouping(some, measurement, tags, heapLeft, checkpoint);
+        TagGrouping grouping = new TagGrouping(some, measurement, by, heapLeft, checkpoint);
         try {
             forEachSet(true, grouping::add);
         } catch (DamagedSeriesException e) {

@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.ShardContent;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.Arrays;
@@ -30,14 +31,18 @@ final class TagGrouping {
     private final List<String> tags;
     private final Runnable checkpoint;
     private final TagGroups groups;
+    private final long credit;
+    private final long groupsMax;
     private final int[] batch = new int[256];
+
+    /** Of the measurements, then of each tag: how many more names the series so far pay for. */
+    private final double[] namesLeft;
 
     /** Of each group, its child with the name at hand: valid if that is the name it was made at. */
     private int[] children = new int[16];
 
     private int[] childrenAt = new int[16];
     private int names;
-    private long moved;
     private long covered;
     private long postings;
     private boolean failed;
@@ -50,12 +55,17 @@ final class TagGrouping {
     TagGrouping(
             RoaringBitmap series,
             Optional<String> measurement,
-            List<String> tags,
+            ShardContent.Grouping by,
             Semaphore heapLeft,
             Runnable checkpoint) {
         this.series = series;
         this.measurement = measurement;
-        this.tags = tags;
+        this.tags = by.tags();
+        this.credit = CREDIT_NAMES_MIN + series.getLongCardinality() / CREDIT_SHARE;
+        this.groupsMax =
+                Math.min(by.groupsMax(), credit + series.getLongCardinality() / SERIES_PER_NAME);
+        this.namesLeft = new double[tags.size() + 1];
+        Arrays.fill(namesLeft, credit);
         this.checkpoint = checkpoint;
         this.groups = new TagGroups(tags, series.first(), series.last(), heapLeft);
         int initial =
@@ -81,6 +91,7 @@ final class TagGrouping {
             postings += set.numbers().getLongCardinality();
             failed = postings > POSTINGS_PER_KEY * series.getLongCardinality();
         }
+        failed = failed || tags.stream().anyMatch(tag -> hasTooManyValues(set, tag));
         if (measurement.isEmpty()) {
             split(TagGroups.MEASUREMENTS, set.measurements(), members);
         }
@@ -89,16 +100,14 @@ final class TagGrouping {
         }
     }
 
+    /** Before any work. A file overrates few names with large postings, by its own series. */
+    private boolean hasTooManyValues(SeriesSet set, String tag) {
+        long paying = Math.max(series.getLongCardinality(), 2 * set.numbers().getLongCardinality());
+        return set.values(tag).size() > credit + paying / SERIES_PER_NAME;
+    }
+
     private void split(int level, Names all, RoaringBitmap members) {
-        long credit = CREDIT_NAMES_MIN + series.getLongCardinality() / CREDIT_SHARE;
-        failed =
-                failed
-                        || !all.forEachWithSeries(
-                                members,
-                                (name, having) ->
-                                        move(having, level, name)
-                                                && Math.max(names, groups.size())
-                                                        <= credit + moved / SERIES_PER_NAME);
+        failed = failed || !all.forEachWithSeries(members, (name, some) -> move(some, level, name));
     }
 
     private boolean move(RoaringBitmap having, int level, String name) {
@@ -112,9 +121,9 @@ final class TagGrouping {
                     return false;
                 }
             }
-            moved += count;
+            namesLeft[level + 1] += (double) count / SERIES_PER_NAME;
         }
-        return true;
+        return --namesLeft[level + 1] >= 0;
     }
 
     private int cachedChild(int parent, int level, String name) {
@@ -131,7 +140,7 @@ final class TagGrouping {
 
     /** Negative also for series that have a tag twice: only their key says which value counts. */
     private int child(int parent, int level, String name) {
-        return groups.levelOf(parent) < level && survivesInKey(name)
+        return groups.levelOf(parent) < level && groups.size() <= groupsMax && survivesInKey(name)
                 ? groups.child(parent, level, name)
                 : -1;
     }

@@ -107,10 +107,14 @@ public final class ShardReads {
         }
     }
 
+    public static ShardView.Grouping by(List<String> tags) {
+        return new ShardView.Grouping(tags, Integer.MAX_VALUE);
+    }
+
     /** A reader of groups gets the same values in each, in no more parts than it has asked for. */
     public static void assertSameByTags(
             ShardView view, ShardView.Scan scan, List<String> tags, int partsMax) {
-        List<ShardView.Part> parts = view.partsByTags(scan, tags, partsMax);
+        List<ShardView.Part> parts = view.partsByTags(scan, by(tags), partsMax);
         assertThat(parts).hasSizeLessThanOrEqualTo(partsMax);
         assertThat(valuesByGroup(parts, tags)).isEqualTo(valuesByGroup(view.parts(scan, 1), tags));
     }

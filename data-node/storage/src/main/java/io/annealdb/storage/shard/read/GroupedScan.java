@@ -60,7 +60,7 @@ final class GroupedScan implements AutoCloseable {
             SeriesIndex index,
             ShardView.Scan scan,
             RoaringBitmap series,
-            List<String> tags) {
+            ShardView.Grouping grouping) {
         int count = series.getCardinality();
         if (count < SERIES_MIN || !within.selectsDeletesFor(count)) {
             return Optional.empty();
@@ -75,7 +75,7 @@ final class GroupedScan implements AutoCloseable {
                 .groups(
                         grouped,
                         scan.series().onlyMeasurement(),
-                        tags,
+                        grouping,
                         index.scanKeyBytes(),
                         snapshot.checkpoint())
                 .map(groups -> new GroupedScan(within, index, scan, series, grouped, groups));

@@ -347,14 +347,14 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public List<Part> partsByTags(Scan scan, List<String> tags, int partsMax) {
+    public List<Part> partsByTags(Scan scan, Grouping grouping, int partsMax) {
         if (scan.minTime() > scan.maxTime()) {
             return List.of();
         }
         ShardProgress progress = progressOf(scan);
         SnapshotSeries within = between(scan.minTime(), scan.maxTime());
         RoaringBitmap series = within.unanswered(scan, progress);
-        Optional<GroupedScan> grouped = GroupedScan.of(within, index, scan, series, tags);
+        Optional<GroupedScan> grouped = GroupedScan.of(within, index, scan, series, grouping);
         if (grouped.isEmpty()) {
             return parts(scan, within.snapshot(), within.inOrder(series), progress, partsMax);
         }

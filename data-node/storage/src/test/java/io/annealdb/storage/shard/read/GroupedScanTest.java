@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import static io.annealdb.storage.testing.ShardReads.assertSameByTags;
+import static io.annealdb.storage.testing.ShardReads.by;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -98,7 +99,7 @@ class GroupedScanTest {
         List<SeriesColumns> runs = new ArrayList<>();
         try (ShardView view = shard.view()) {
             assertSameByTags(view, scan(series), tags, partsMax);
-            view.partsByTags(scan(series), tags, partsMax)
+            view.partsByTags(scan(series), by(tags), partsMax)
                     .forEach(part -> part.rows().forEachRemaining(runs::add));
         }
         return runs;
@@ -168,6 +169,17 @@ class GroupedScanTest {
                 .noneMatch(run -> run.series().tag("app").isEmpty());
     }
 
+    @Test
+    void keysAreReadForMoreGroupsThanAreWanted() throws IOException {
+        store(pods(0, PODS), 5);
+
+        try (ShardView view = shard.view()) {
+            ShardView.Grouping few = new ShardView.Grouping(ZONE, 3);
+            assertThat(view.partsByTags(scan(ONLY_M), few, 1).get(0).rows().next().series().tags())
+                    .containsKey("pod");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"m,pod=x,zone=a,zone=b", "m,pod=x,zone=c:\\", "m,pod=x,zone=\uFFFD"})
     void keysAreReadWherePostingsDoNotSayTheGroup(String key) throws IOException {
@@ -183,7 +195,7 @@ class GroupedScanTest {
         Semaphore heap = index.scanKeyBytes();
         int free = heap.availablePermits();
         try (ShardView view = shard.view()) {
-            view.partsByTags(scan(EVERY), ZONE, 2);
+            view.partsByTags(scan(EVERY), by(ZONE), 2);
             assertThat(heap.availablePermits()).isLessThan(free);
         }
         assertThat(heap.drainPermits()).isEqualTo(free);
@@ -206,7 +218,7 @@ class GroupedScanTest {
                         }
                     });
 
-            assertThatThrownBy(() -> view.partsByTags(scan(EVERY), ZONE, 2))
+            assertThatThrownBy(() -> view.partsByTags(scan(EVERY), by(ZONE), 2))
                     .isInstanceOf(CancellationException.class);
         }
         assertThat(heap.availablePermits()).isEqualTo(free);

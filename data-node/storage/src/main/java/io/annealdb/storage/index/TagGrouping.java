@@ -15,8 +15,11 @@ import org.roaringbitmap.RoaringBitmap;
  * less, as they do for a tag with a value for each series. For one use.
  */
 final class TagGrouping {
-    /** Passing over a name, or making a group, pays where it saves the keys of so many series. */
+    /** Passing over a name pays where it saves the keys of so many series. */
     private static final int SERIES_PER_NAME = 8;
+
+    /** The same of a group, whose key is made here and parsed in each part of a scan. */
+    private static final int SERIES_PER_GROUP = 32;
 
     /** Names for one in so many series are tried on credit, since the first may have none. */
     private static final int CREDIT_SHARE = 64;
@@ -63,7 +66,9 @@ final class TagGrouping {
         this.tags = by.tags();
         this.credit = CREDIT_NAMES_MIN + series.getLongCardinality() / CREDIT_SHARE;
         this.groupsMax =
-                Math.min(by.groupsMax(), credit + series.getLongCardinality() / SERIES_PER_NAME);
+                Math.min(
+                        by.groupsMax(),
+                        CREDIT_NAMES_MIN + series.getLongCardinality() / SERIES_PER_GROUP);
         this.namesLeft = new double[tags.size() + 1];
         Arrays.fill(namesLeft, credit);
         this.checkpoint = checkpoint;

@@ -14,6 +14,9 @@ final class KnownGroups {
 
     private static final int SLOTS_MAX = 1 << 13;
 
+    /** Nobody counts the heap of the keys that are held. */
+    private static final int KEY_BYTES_MAX = 128;
+
     private SeriesKey[] keys = {};
     private int[] groups = {};
     private int misses;
@@ -29,7 +32,7 @@ final class KnownGroups {
 
     /** Notes what was not found. */
     void put(SeriesKey key, int group) {
-        if (key.knownHash() == 0) {
+        if (key.knownHash() == 0 || key.bytes().length > KEY_BYTES_MAX) {
             return;
         }
         if (++misses > MISSES_BEFORE_USE + keys.length / 4 && keys.length < SLOTS_MAX) {

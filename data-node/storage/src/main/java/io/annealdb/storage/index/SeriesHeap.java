@@ -21,7 +21,7 @@ public final class SeriesHeap {
     /** Of the whole heap, beside the limit. */
     private static final int POSTINGS_SHARE = 64;
 
-    /** The same for the keys that scans have unpacked from block files. */
+    /** The same for the groups of scans, and the keys that they have unpacked from block files. */
     private static final int SCAN_KEYS_SHARE = 32;
 
     private final Semaphore scanKeyBytes =

@@ -254,7 +254,7 @@ public final class SeriesIndex implements Closeable {
         return heap.postings();
     }
 
-    /** The heap that all scans of the node have left for keys of block files; none waits for it. */
+    /** The heap that all scans of the node have left for keys and groups; none waits for it. */
     public Semaphore scanKeyBytes() {
         return heap.scanKeyBytes();
     }

@@ -99,10 +99,10 @@ final class HeldGroups {
 
     /** As {@link GroupStates#takes}. */
     boolean takes(int group, SeriesSummary run, ColumnReader reader) {
-        if (!isOneBucket(run.minTime(), run.maxTime())) {
+        long start = cutter().bucket(run.minTime());
+        if (cutter().bucket(run.maxTime()) != start) {
             return false;
         }
-        long start = cutter().bucket(run.minTime());
         Stretch to = beginChange(group, expectedBuckets(run.rows()));
         boolean taken = to.states.takes(to.group, start, run, reader);
         endChange(group);

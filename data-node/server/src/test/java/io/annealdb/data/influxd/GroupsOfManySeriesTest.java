@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Aggregates read thousands of series without their keys, and in another order. That changes no
- * answer, also among many equal times and values.
+ * answer, also among many equal times and values; a mean of floats is not compared, since its last
+ * digits depend on the order. Statements that need keys are among them, and must go on reading
+ * them.
  */
 @Tag("long")
 class GroupsOfManySeriesTest {

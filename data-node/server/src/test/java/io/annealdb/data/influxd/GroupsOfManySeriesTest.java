@@ -3,11 +3,13 @@ package io.annealdb.data.influxd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.math.DoubleMath;
 import io.annealdb.data.node.RealCluster;
 import io.annealdb.storage.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -17,9 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Aggregates read thousands of series without their keys, and in another order. That changes no
- * answer, also among many equal times and values; a mean of floats is not compared, since its last
- * digits depend on the order. Statements that need keys are among them, and must go on reading
- * them.
+ * answer, also among many equal times and values; a mean of floats may differ in its last digits,
+ * which depend on the order. Statements that need keys are among them, and must go on reading them.
  */
 @Tag("long")
 class GroupsOfManySeriesTest {
@@ -50,6 +51,12 @@ class GroupsOfManySeriesTest {
     /** All rows meet it. */
     private static final String NEEDS_KEYS = "WHERE (i >= 0 OR pod = 'none') AND";
 
+    private static final Comparator<JsonNode> BUT_FOR_ROUNDING =
+            (one, other) ->
+                    one.isNumber() && other.isNumber()
+                            ? DoubleMath.fuzzyCompare(one.doubleValue(), other.doubleValue(), 1e-12)
+                            : one.toString().compareTo(other.toString());
+
     @TempDir private Path dir;
 
     @ParameterizedTest
@@ -70,6 +77,13 @@ class GroupsOfManySeriesTest {
                 JsonNode byKeys = api.query("d", statement.replace("WHERE", NEEDS_KEYS));
                 assertThat(byKeys.findValue("values")).as(statement).isNotNull();
                 assertThat(api.query("d", statement)).as(statement).isEqualTo(byKeys);
+            }
+            for (String groups : GROUPS) {
+                String means = "SELECT mean(f) FROM m WHERE time >= 0 AND time < 80s" + groups;
+                JsonNode byKeys = api.query("d", means.replace("WHERE", NEEDS_KEYS));
+                assertThat(api.query("d", means).equals(BUT_FOR_ROUNDING, byKeys))
+                        .as(means)
+                        .isTrue();
             }
         }
     }

@@ -22,6 +22,8 @@ import io.annealdb.storage.testing.StepScheduler;
 import io.annealdb.storage.testing.TestEngine;
 import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +43,10 @@ class GroupedScanTest {
     private static final SeriesPredicate ONLY_M = new SeriesPredicate.MeasurementIs("m");
     private static final List<String> ZONE = List.of("zone");
 
+    private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
     private final LocalEngine engine =
             TestEngine.open(
-                    new SimulatedDirectory(new Random(1)),
+                    disk,
                     new TestOptions().cacheBytesMax(64 << 20).compactAtFiles(99).build(),
                     new StepScheduler());
     private final Shard shard = engine.openOrCreate(TestEngine.spec(1));
@@ -167,6 +170,20 @@ class GroupedScanTest {
 
         assertThat(read(ONLY_M, List.of("pod"), 2))
                 .noneMatch(run -> run.series().tag("app").isEmpty());
+    }
+
+    @Test
+    void keysAreReadWhereThePostingsOfASeriesFileAreDamaged() throws IOException {
+        storeInFile(pods(0, PODS), 5);
+        index.pack();
+        String file =
+                disk.files().stream().filter(path -> path.endsWith(".series")).findAny().get();
+        // Names follow the keys, and those of the tag "zone" stand last, before where chunks lie.
+        ByteBuffer bytes = ByteBuffer.wrap(disk.contentOf(file)).order(ByteOrder.LITTLE_ENDIAN);
+        long namesEnd = bytes.getLong(bytes.capacity() - 9 - 5 * 16);
+        disk.flipBit(file, 8 * (namesEnd - 1));
+
+        assertThat(withOwnKey(read(EVERY, ZONE, 2))).isEqualTo(PODS);
     }
 
     @Test

@@ -7,6 +7,7 @@
   <name>AnnealDB repair</name>
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-points</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

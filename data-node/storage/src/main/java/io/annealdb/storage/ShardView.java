@@ -6,10 +6,12 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import java.io.Closeable;
@@ -17,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * A consistent state of a shard: files and cache merged by stamp, deletes applied. For one thread.
@@ -65,6 +68,13 @@ public interface ShardView extends ShardContent, Closeable {
 
     /** What the same series come to together in each slice of the window. */
     List<CellDigest> sliceSums(int window, int bucket);
+
+    /**
+     * What the same series come to together under each stamp; empty if the scope holds too much.
+     *
+     * @param marks the stamps whose series are wanted
+     */
+    Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks);
 
     /** The series of a cell, sorted by key; much cheaper than their sums. */
     List<SeriesCount> seriesCounts(int window, int bucket);

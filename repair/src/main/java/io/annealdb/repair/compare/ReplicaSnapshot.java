@@ -3,6 +3,7 @@ package io.annealdb.repair.compare;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.SeriesCount;
@@ -10,12 +11,14 @@ import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * One state of a shard's copy for the length of one comparison; for one thread. Sums over an
@@ -44,6 +47,13 @@ public interface ReplicaSnapshot extends Closeable {
 
     /** What the same series come to together in each slice of the window. */
     List<CellDigest> sliceSums(int window, int bucket) throws IOException;
+
+    /**
+     * What the same series come to together under each stamp; empty if the scope holds too much.
+     *
+     * @param marks the stamps whose series are wanted
+     */
+    Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) throws IOException;
 
     /** The series of a cell, sorted by key; much cheaper than their sums. */
     List<SeriesCount> seriesCounts(int window, int bucket) throws IOException;

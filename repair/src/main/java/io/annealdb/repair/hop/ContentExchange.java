@@ -2,32 +2,31 @@ package io.annealdb.repair.hop;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
-import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.message.Answer;
+import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Cell;
-import io.annealdb.repair.message.LeafRef;
 import io.annealdb.repair.message.Question;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * From windows and buckets that differ, to cells, and with these to series and values. Works
  * through cells in batches and through leaves in smaller ones, so that memory does not grow with
  * the shard.
  *
- * <p>What it finds, it tells in order of cells, in each by series: equal differences make equal
+ * <p>What it finds, it reports in order of cells, in each by series: equal differences make equal
  * chunks, however they were found, which a preview relies on.
  */
 final class ContentExchange {
@@ -37,7 +36,12 @@ final class ContentExchange {
      */
     private static final long BATCH_VALUES = 1 << 24;
 
-    private record Differing(Cell cell, CellDigest own, Answer.Sum theirs) {}
+    private record Differing(Cell cell, CellDigest own, Answer.Sum theirs) {
+        /** How many more values the successor has; negative for fewer. */
+        long moreThere() {
+            return theirs.values() - own.values();
+        }
+    }
 
     private final ReplicaSnapshot snapshot;
     private final HopTalk talk;
@@ -47,7 +51,7 @@ final class ContentExchange {
     private final Findings findings;
     private final boolean exact;
     private final List<Delete> ownOnly;
-    private final InOrder inOrder = new InOrder();
+    private final FoundSeries inOrder = new FoundSeries();
 
     // The batch: cells that are compared together, all in the same slices.
     private final List<SeriesExchange.CellSeries> batch = new ArrayList<>();
@@ -94,33 +98,74 @@ final class ContentExchange {
                 Each.filter(
                         differingCells(sums),
                         each -> among.contains(each.cell.window(), each.cell.bucket()));
-        if (sums.subcells()) {
-            differing = narrowed(differing);
-        }
+        SubcellSet subcells =
+                sums.capabilities().contains(Capability.SUBCELLS)
+                        ? narrow(differing)
+                        : SubcellSet.ALL;
+        differing =
+                Each.filter(
+                        differing,
+                        each -> subcells.reaches(each.cell.window(), each.cell.bucket()));
         expected = differing.stream().mapToLong(ContentExchange::expected).sum();
         for (int window = 0; window < GridGeometry.WINDOWS; window++) {
-            addWindow(window, differing, slicing);
+            addWindow(window, differing, subcells, slicing);
         }
         compareBatch();
     }
 
-    private void addWindow(int window, List<Differing> differing, SliceExchange.Thresholds slicing)
+    private void addWindow(
+            int window,
+            List<Differing> differing,
+            SubcellSet subcells,
+            SliceExchange.Thresholds slicing)
             throws IOException {
         List<Differing> cells = Each.filter(differing, each -> each.cell.window() == window);
         SliceExchange bySlice = new SliceExchange(snapshot, talk, slicing, cells.size(), salt);
-        for (Differing each : cells) {
+        StampExchange byStamp =
+                new StampExchange(snapshot, talk, subcells, slicing.seriesForStamps());
+        for (int at = 0; at < cells.size(); at++) {
+            Differing each = cells.get(at);
             meter.expectValues(expected);
             meter.checkCancelled();
             if (each.theirs.values() == 0) {
                 addMissing(each.cell);
-            } else {
+            } else if (!addWrites(each, byStamp)) {
                 SliceExchange.Narrowed own = bySlice.narrow(each.cell, each.theirs.values());
-                long moreThere = Math.max(0, each.theirs.values() - each.own.values());
-                makeRoom(own.sums().size(), own.sums().values() + moreThere, own.slices());
-                batch.add(new SeriesExchange.CellSeries(each.cell, own.sums()));
+                byStamp.tryCells(
+                        sharedCells(cells.subList(at, cells.size())), own, each.moreThere());
+                if (!addWrites(each, byStamp)) {
+                    addSeries(each, own);
+                }
             }
             batchExpected += expected(each);
         }
+    }
+
+    /** Those in which the successor has values too. */
+    private static List<Cell> sharedCells(List<Differing> cells) {
+        return cells.stream()
+                .filter(each -> each.theirs.values() > 0)
+                .map(Differing::cell)
+                .toList();
+    }
+
+    /** Whether the cell has been compared by stamp. */
+    private boolean addWrites(Differing each, StampExchange byStamp) throws IOException {
+        StampExchange.Compared compared = byStamp.take(each.cell).orElse(null);
+        if (compared == null) {
+            return false;
+        }
+        // A question about one of its series has the successor sum all of them.
+        StampSums.Bucket own = compared.own();
+        makeRoom(own.series(), own.values() + Math.max(0, each.moreThere()), compared.slices());
+        own.marked().get().forEach(key -> inOrder.written(each.cell, key, compared.writes()));
+        return true;
+    }
+
+    private void addSeries(Differing each, SliceExchange.Narrowed own) throws IOException {
+        SeriesSums sums = own.sums();
+        makeRoom(sums.size(), sums.values() + Math.max(0, each.moreThere()), own.slices());
+        batch.add(new SeriesExchange.CellSeries(each.cell, sums));
     }
 
     private void addMissing(Cell cell) throws IOException {
@@ -166,7 +211,7 @@ final class ContentExchange {
         LeafExchange leaves =
                 new LeafExchange(
                         reader.within(slices), talk.within(slices), findings, exact, ownOnly, salt);
-        inOrder.tell(leaves);
+        inOrder.handTo(leaves);
         leaves.finish();
         expected -= batchExpected;
         batchExpected = 0;
@@ -175,8 +220,8 @@ final class ContentExchange {
         meter.expectValues(expected);
     }
 
-    /** Without cells in which nothing differs that this node has. */
-    private List<Differing> narrowed(List<Differing> differing) throws IOException {
+    /** The subcells in which something differs that this node has. */
+    private SubcellSet narrow(List<Differing> differing) throws IOException {
         CellSet.Builder cells = CellSet.builder();
         long valuesApart = 0;
         long windows = 0;
@@ -184,19 +229,15 @@ final class ContentExchange {
             windows |= 1L << each.cell.window();
             if (each.theirs.values() > 0) {
                 cells.add(each.cell.window(), each.cell.bucket());
-                valuesApart += Math.abs(each.own.values() - each.theirs.values());
+                valuesApart += Math.abs(each.moreThere());
             }
         }
-        SubcellSet subcells =
-                new SubcellExchange(snapshot, talk, salt)
-                        .narrow(cells.build(), windows, valuesApart);
-        return differing.stream()
-                .filter(each -> subcells.reaches(each.cell.window(), each.cell.bucket()))
-                .toList();
+        return new SubcellExchange(snapshot, talk, salt)
+                .narrow(cells.build(), windows, valuesApart);
     }
 
     private static long expected(Differing cell) {
-        return Math.max(0, cell.own.values() - cell.theirs.values());
+        return Math.max(0, -cell.moreThere());
     }
 
     /** Cells in which this node has something that the successor may lack. */
@@ -238,47 +279,5 @@ final class ContentExchange {
             }
         }
         return cells;
-    }
-
-    /** Keeps what a batch has found until all of it can be told in order. */
-    private static final class InOrder implements SeriesExchange.Found {
-        /**
-         * A series that the successor lacks in a cell, or one that differs and is to be asked
-         * about.
-         */
-        private record Series(
-                Cell cell,
-                SeriesKey key,
-                LeafRef ref, // null if it lacks all of it
-                CellDigest own,
-                Optional<Answer.Sum> theirs) {
-            static final Comparator<Series> ORDER =
-                    Comparator.comparing(Series::cell).thenComparing(Series::key);
-        }
-
-        private final List<Series> found = new ArrayList<>();
-
-        @Override
-        public void missing(Cell cell, SeriesKey series) {
-            found.add(new Series(cell, series, null, null, Optional.empty()));
-        }
-
-        @Override
-        public void differing(
-                LeafRef ref, SeriesKey series, CellDigest own, Optional<Answer.Sum> theirs) {
-            found.add(new Series(ref.cell(), series, ref, own, theirs));
-        }
-
-        void tell(LeafExchange leaves) throws IOException {
-            found.sort(Series.ORDER);
-            for (Series each : found) {
-                if (each.ref == null) {
-                    leaves.missing(each.cell, each.key);
-                } else {
-                    leaves.differing(each.ref, each.key, each.own, each.theirs);
-                }
-            }
-            found.clear();
-        }
     }
 }

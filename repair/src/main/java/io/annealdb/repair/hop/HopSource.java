@@ -21,6 +21,7 @@ import io.annealdb.repair.job.HopFound;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.message.Answer;
+import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.repair.ring.Hop;
@@ -311,7 +312,19 @@ public final class HopSource {
                         salt,
                         ownOnly,
                         theirsOnly)
-                .run(sums, cells, sums.slices() ? slicing : SliceExchange.Thresholds.NEVER);
+                .run(sums, cells, slicing(sums, ownOnly.isEmpty() && theirsOnly.isEmpty()));
+    }
+
+    /**
+     * @param sameDeletes whether both sides sum what they will show after the hop
+     */
+    private SliceExchange.Thresholds slicing(Answer.ContentDiffers sums, boolean sameDeletes) {
+        if (!sums.capabilities().contains(Capability.SLICES)) {
+            return SliceExchange.Thresholds.NEVER;
+        }
+        return sameDeletes && sums.capabilities().contains(Capability.STAMPS)
+                ? slicing
+                : slicing.withoutStamps();
     }
 
     /**

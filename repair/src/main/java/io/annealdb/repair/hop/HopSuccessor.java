@@ -90,6 +90,8 @@ public final class HopSuccessor implements Closeable {
             return slices(slices);
         } else if (asked instanceof Question.CellRest rest) {
             return rest(rest);
+        } else if (asked instanceof Question.Stamps stamps) {
+            return StampExchange.answer(snapshot, stamps.scope());
         } else if (asked instanceof Question.InSlices sliced) {
             return answer(sliced.question(), sliced.slices());
         } else if (asked instanceof Question.SubcellSymbols symbols) {
@@ -142,7 +144,7 @@ public final class HopSuccessor implements Closeable {
             buckets[bucket] = Salted.fold(grid.bucketSum(bucket), asked.salt());
         }
         return new Answer.ContentDiffers(
-                own.health(), values, windows, buckets, asked.subcells(), asked.slices());
+                own.health(), values, windows, buckets, asked.capabilities());
     }
 
     private Answer exchange(Question.Deletes asked) throws IOException {

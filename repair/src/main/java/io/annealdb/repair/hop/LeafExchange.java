@@ -89,27 +89,52 @@ final class LeafExchange {
             cut(ref, series, parts(largest));
             return;
         }
-        if (!open.isEmpty()
-                && (openValues + own.values() > OPEN_VALUES_MAX || open.size() == OPEN_MAX)) {
-            finish();
+        Optional<Leaf> leaf = reader.read(series, ref.cell().window(), ref.slice());
+        if (leaf.isPresent()) {
+            inquire(ref, leaf.get(), theirs);
+        } else {
+            cutLongStrings(ref, series);
         }
-        Optional<Leaf> read = reader.read(series, ref.cell().window(), ref.slice());
-        if (read.isEmpty()) {
-            finish();
-            if (ref.slice().log() < Slice.LOG_MAX) {
-                cut(ref, series, PARTS_OF_LONG_STRINGS);
-            } else {
-                sendAll(series, ref.cell(), ref.slice());
-            }
-            return;
+    }
+
+    /** A series with values of these writes, and no more values than a leaf in memory may have. */
+    void written(Cell cell, SeriesKey series, MissingWrites writes) throws IOException {
+        LeafRef ref = LeafRef.keyed(cell, series);
+        Optional<Leaf> leaf = reader.read(series, cell.window(), Slice.WHOLE);
+        Optional<LeafDecision> decision = leaf.flatMap(writes::decide);
+        if (leaf.isEmpty()) {
+            cutLongStrings(ref, series);
+        } else if (decision.isEmpty()) {
+            inquire(ref, leaf.get(), Optional.empty());
+        } else if (open.isEmpty()) {
+            found(leaf.get(), decision.get());
+        } else {
+            enqueue(LeafInquiry.decided(ref, leaf.get(), decision.get()));
         }
-        Leaf leaf = read.get();
+    }
+
+    private void cutLongStrings(LeafRef ref, SeriesKey series) throws IOException {
+        finish();
+        if (ref.slice().log() < Slice.LOG_MAX) {
+            cut(ref, series, PARTS_OF_LONG_STRINGS);
+        } else {
+            sendAll(series, ref.cell(), ref.slice());
+        }
+    }
+
+    private void inquire(LeafRef ref, Leaf leaf, Optional<Answer.Sum> theirs) throws IOException {
+        enqueue(new LeafInquiry(ref, leaf, theirs, stampsWanted, ownDeletes, salt));
+    }
+
+    private void enqueue(LeafInquiry inquiry) throws IOException {
+        Leaf leaf = inquiry.own();
         long textBytes = leaf.rows().textBytes();
-        if (openTextBytes + textBytes > LeafReader.LEAF_TEXT_BYTES_MAX) {
+        if (open.size() == OPEN_MAX
+                || openValues + leaf.valueCount() > OPEN_VALUES_MAX
+                || openTextBytes + textBytes > LeafReader.LEAF_TEXT_BYTES_MAX) {
             finish();
         }
-        LeafInquiry inquiry = new LeafInquiry(ref, leaf, theirs, stampsWanted, ownDeletes, salt);
-        open.add(new Step(ref.cell(), series, inquiry));
+        open.add(new Step(inquiry.ref().cell(), leaf.series(), inquiry));
         openValues += leaf.valueCount();
         openTextBytes += textBytes;
     }

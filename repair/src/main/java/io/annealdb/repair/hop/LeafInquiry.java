@@ -90,6 +90,13 @@ final class LeafInquiry {
         }
     }
 
+    /** One that needs no question. */
+    static LeafInquiry decided(LeafRef ref, Leaf own, LeafDecision decision) {
+        LeafInquiry inquiry = new LeafInquiry(ref, own, Optional.empty(), false, List.of(), 0);
+        inquiry.decide(decision);
+        return inquiry;
+    }
+
     private void begin() {
         int keyBytes = PointKeysCodec.bytes(own.keys());
         long lacking =

@@ -43,12 +43,17 @@ final class SliceExchange {
      * @param cells that differ in it
      * @param cellValues of one of them
      * @param seriesValues of a series there, on average
+     * @param seriesForStamps that differ, for it to be compared by {@link StampExchange}
      */
-    record Thresholds(int cells, long cellValues, long seriesValues) {
-        static final Thresholds DEFAULT = new Thresholds(16, 8_192, 64);
+    record Thresholds(int cells, long cellValues, long seriesValues, int seriesForStamps) {
+        static final Thresholds DEFAULT = new Thresholds(16, 8_192, 64, 4_096);
 
         /** For a successor that does not know slices. */
-        static final Thresholds NEVER = new Thresholds(Integer.MAX_VALUE, 0, 0);
+        static final Thresholds NEVER = new Thresholds(Integer.MAX_VALUE, 0, 0, Integer.MAX_VALUE);
+
+        Thresholds withoutStamps() {
+            return new Thresholds(cells, cellValues, seriesValues, Integer.MAX_VALUE);
+        }
     }
 
     /**

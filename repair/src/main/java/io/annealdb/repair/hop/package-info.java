@@ -6,6 +6,8 @@
  *   {@link HopSource} ─ questions ─▶ Successor ══ wire ══▶ {@link HopSuccessors} ─▶ {@link HopSuccessor}
  *     │ DeleteExchange      deletes of both, first                   │
  *     │ ContentExchange     windows and buckets, cells               │
+ *     │   SliceExchange     the slices of time in which they differ  │
+ *     │   StampExchange     the writes in these, after an outage     │
  *     │   SeriesExchange    the series of cells: a list or a sketch  │ LeafStore
  *     │   LeafExchange      leaves, many at a time, large ones cut   │ LeafReader
  *     │     LeafInquiry     a series in a window, value by value     │ LeafWitness

@@ -1,9 +1,11 @@
 package io.annealdb.repair.message;
 
 import io.annealdb.points.digest.SettledCells;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.sketch.Sketch;
 import java.util.List;
+import java.util.Set;
 
 /** What a successor answers. */
 public sealed interface Answer {
@@ -34,16 +36,14 @@ public sealed interface Answer {
      * @param values how many values the successor holds
      * @param windows folded sums by window; 0 where it holds nothing
      * @param buckets folded sums by bucket; 0 where it holds nothing
-     * @param subcells whether it may be asked about subcells
-     * @param slices whether it may be asked about slices of cells
+     * @param capabilities that both sides have
      */
     record ContentDiffers(
             ReplicaHealth health,
             long values,
             long[] windows,
             long[] buckets,
-            boolean subcells,
-            boolean slices)
+            Set<Capability> capabilities)
             implements Answer {}
 
     /**
@@ -86,6 +86,15 @@ public sealed interface Answer {
      */
     record Subcells(int bits, Sketch symbols) implements Answer {
         public static final Subcells NONE = new Subcells(0, Sketch.NONE);
+    }
+
+    /**
+     * @param remainders for each cell that was asked about, its sum over content and stamp less
+     *     that of the values in the list
+     * @param sums ascending by stamp
+     */
+    record Stamps(List<Long> remainders, List<StampSums.Sum> sums) implements Answer {
+        public static final Stamps TOO_MANY = new Stamps(List.of(), List.of());
     }
 
     record SeriesSum(int tag, Sum sum) {}

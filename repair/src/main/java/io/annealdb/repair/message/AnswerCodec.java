@@ -23,12 +23,7 @@ public final class AnswerCodec {
     private static final int SYMBOLS = 9;
     private static final int SETTLED_DIFFERS = 10;
     private static final int SUBCELLS = 11;
-
-    /** Beside the health, to a source that knows them: subcells may be asked about. */
-    private static final int KNOWS_SUBCELLS = 0x80;
-
-    /** Likewise, slices of cells. */
-    private static final int KNOWS_SLICES = 0x40;
+    private static final int STAMPS = 12;
 
     private static final int CELL_COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
     private static final int SERIES_BYTES_MIN = 4 + 1 + 8;
@@ -56,8 +51,7 @@ public final class AnswerCodec {
             ByteWriter out = MessageHead.begin(CONTENT_DIFFERS, 1100);
             out.writeByte(
                     differ.health().ordinal()
-                            | (differ.subcells() ? KNOWS_SUBCELLS : 0)
-                            | (differ.slices() ? KNOWS_SLICES : 0));
+                            | Capability.bits(differ.capabilities(), each -> each.answerBit));
             out.writeUnsigned(differ.values());
             writeFilled(out, differ.windows());
             writeFilled(out, differ.buckets());
@@ -89,6 +83,10 @@ public final class AnswerCodec {
                             SUBCELLS, 16 + subcells.symbols().size() * Sketch.SYMBOL_BYTES);
             out.writeByte(subcells.bits());
             subcells.symbols().write(out);
+            return out.toBytes();
+        } else if (answer instanceof Answer.Stamps stamps) {
+            ByteWriter out = MessageHead.begin(STAMPS, 4096);
+            StampsCodec.write(out, stamps);
             return out.toBytes();
         }
         return LeafAnswerCodec.encode(MessageHead.begin(LEAVES, 1024), (Answer.Leaves) answer);
@@ -155,6 +153,7 @@ public final class AnswerCodec {
                     case SETTLED_DIFFERS -> new Answer.SettledDiffers(SettledCells.read(in));
                     case SYMBOLS -> new Answer.Symbols(Sketch.read(in));
                     case SUBCELLS -> new Answer.Subcells(in.readByte(), Sketch.read(in));
+                    case STAMPS -> StampsCodec.readAnswer(in);
                     default -> throw new MalformedException("no answer of kind " + kind);
                 };
         in.end();
@@ -164,12 +163,11 @@ public final class AnswerCodec {
     private static Answer.ContentDiffers contentDiffers(ByteReader in) {
         int first = in.readByte();
         return new Answer.ContentDiffers(
-                health(first & ~(KNOWS_SUBCELLS | KNOWS_SLICES)),
+                health(first & ~Capability.bits(Capability.ALL, each -> each.answerBit)),
                 in.readUnsigned(),
                 filled(in, GridGeometry.WINDOWS),
                 filled(in, GridGeometry.BUCKETS),
-                (first & KNOWS_SUBCELLS) != 0,
-                (first & KNOWS_SLICES) != 0);
+                Capability.of(first, each -> each.answerBit));
     }
 
     private static ReplicaHealth health(ByteReader in) {

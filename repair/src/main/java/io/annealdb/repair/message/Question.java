@@ -4,8 +4,10 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a source asks its successor, in this order; docs/repair.md tells the talk. The salt is mixed
@@ -19,8 +21,7 @@ public sealed interface Question {
      * @param settled how far the source has settled; {@link SettledCells#NONE}, too, if its hash
      *     alone is told
      * @param settledHash of what the source has settled, where that would take many bytes; else 0
-     * @param subcells whether the source knows subcells
-     * @param slices whether it knows slices of cells
+     * @param capabilities of the source
      */
     record Compare(
             int salt,
@@ -28,8 +29,7 @@ public sealed interface Question {
             boolean contentOnly,
             SettledCells settled,
             long settledHash,
-            boolean subcells,
-            boolean slices)
+            Set<Capability> capabilities)
             implements Question {
         public Compare(int salt, ShardRoot root, boolean contentOnly, SettledCells settled) {
             this(salt, root, contentOnly, settled, 0);
@@ -41,7 +41,7 @@ public sealed interface Question {
                 boolean contentOnly,
                 SettledCells settled,
                 long settledHash) {
-            this(salt, root, contentOnly, settled, settledHash, true, true);
+            this(salt, root, contentOnly, settled, settledHash, Capability.ALL);
         }
     }
 
@@ -103,6 +103,12 @@ public sealed interface Question {
      * @param question {@link Series}, {@link SeriesSymbols} or {@link Leaves}
      */
     record InSlices(SliceSet slices, Question question) implements Question {}
+
+    /** The sums by stamp in some slices of some cells. Only for a successor that knows it. */
+    record Stamps(StampSums.Scope scope) implements Question {
+        /** Of one answer; each takes about 200 bytes of heap on either side. */
+        public static final int STAMPS_MAX = 100_000;
+    }
 
     /** About leaves; the answer may stop after any but the first. */
     record Leaves(int salt, List<LeafQuestion> leaves) implements Question {

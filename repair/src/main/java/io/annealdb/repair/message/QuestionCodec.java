@@ -27,18 +27,13 @@ public final class QuestionCodec {
     private static final int CELL_SLICES = 10;
     private static final int CELL_REST = 11;
     private static final int IN_SLICES = 12;
+    private static final int STAMPS = 13;
 
     /** Flags of COMPARE. */
     private static final int CONTENT_ONLY = 1;
 
     private static final int SETTLED = 2;
     private static final int SETTLED_HASH = 4;
-
-    /** Ignored by successors that do not know subcells. */
-    private static final int SUBCELLS = 8;
-
-    /** Likewise. */
-    private static final int SLICES = 16;
 
     private static final int CELL_COUNT = GridGeometry.WINDOWS * GridGeometry.BUCKETS;
 
@@ -53,8 +48,7 @@ public final class QuestionCodec {
                     (compare.contentOnly() ? CONTENT_ONLY : 0)
                             | (settled ? SETTLED : 0)
                             | (hashed ? SETTLED_HASH : 0)
-                            | (compare.subcells() ? SUBCELLS : 0)
-                            | (compare.slices() ? SLICES : 0));
+                            | Capability.bits(compare.capabilities(), each -> each.questionBit));
             out.writeUnsigned(compare.salt());
             CellDigest content = compare.root().content();
             out.writeLong(content.low());
@@ -127,6 +121,10 @@ public final class QuestionCodec {
             out.writeLong(sliced.slices().bits());
             out.writeBlock(inner);
             return out.toBytes();
+        } else if (question instanceof Question.Stamps stamps) {
+            ByteWriter out = MessageHead.begin(STAMPS, 32);
+            StampsCodec.write(out, stamps);
+            return out.toBytes();
         }
         Question.Leaves leaves = (Question.Leaves) question;
         ByteWriter out = MessageHead.begin(LEAVES, 16 + leaves.leaves().size() * 12);
@@ -168,6 +166,7 @@ public final class QuestionCodec {
                             new Question.CellRest(
                                     salt(in), cell(in.readUnsigned()), new SliceSet(in.readLong()));
                     case IN_SLICES -> inSlices(in);
+                    case STAMPS -> StampsCodec.readQuestion(in);
                     default -> throw new MalformedException("no question of kind " + kind);
                 };
         in.end();
@@ -196,8 +195,7 @@ public final class QuestionCodec {
                 (flags & CONTENT_ONLY) != 0,
                 (flags & SETTLED) != 0 ? SettledCells.read(in) : SettledCells.NONE,
                 (flags & SETTLED_HASH) != 0 ? in.readLong() : 0,
-                (flags & SUBCELLS) != 0,
-                (flags & SLICES) != 0);
+                Capability.of(flags, each -> each.questionBit));
     }
 
     private static int salt(ByteReader in) {

@@ -1,16 +1,26 @@
 package io.annealdb.repair.hop;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.repair.compare.ReplicaSnapshot;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A snapshot that gives slices and counts by reading all rows of a cell. */
@@ -51,6 +61,62 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
         return IntStream.range(0, SliceSet.SLICES)
                 .mapToObj(slice -> sums(window, bucket, SliceSet.NONE.with(slice)).total())
                 .toList();
+    }
+
+    @Override
+    public Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) {
+        Map<Stamp, StampSums.Sum> sums = new TreeMap<>();
+        List<StampSums.Bucket> buckets = new ArrayList<>();
+        long valuesMax = 0;
+        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+            Set<SeriesKey> marked = new HashSet<>();
+            Multiset<SeriesKey> values = HashMultiset.create();
+            long total = 0;
+            for (Leaf leaf : scope.contains(bucket) ? leaves(scope, bucket) : List.<Leaf>of()) {
+                for (int value = 0; value < leaf.valueCount(); value++) {
+                    Stamp stamp = leaf.stamp(value);
+                    long version = leaf.digestOfValues(new int[] {value}).version();
+                    long time = leaf.rows().time(leaf.row(value));
+                    sums.merge(
+                            stamp,
+                            new StampSums.Sum(stamp, version, time, time),
+                            ListedSnapshot::plus);
+                    total += version;
+                    values.add(leaf.series());
+                    if (marks.test(stamp)) {
+                        marked.add(leaf.series());
+                    }
+                }
+            }
+            valuesMax = marked.stream().mapToLong(values::count).reduce(valuesMax, Math::max);
+            buckets.add(
+                    new StampSums.Bucket(
+                            total,
+                            values.size(),
+                            values.elementSet().size(),
+                            () -> List.copyOf(marked)));
+        }
+        return sums.size() > scope.stampsMax()
+                ? Optional.empty()
+                : Optional.of(new StampSums(List.copyOf(sums.values()), buckets, valuesMax));
+    }
+
+    private List<Leaf> leaves(StampSums.Scope scope, int bucket) {
+        List<Leaf> leaves = new ArrayList<>();
+        for (SeriesKey key : series(scope.window(), bucket).keySet()) {
+            for (SliceSet.Span span : scope.slices().spans(grid, scope.window())) {
+                leaves.add(leaf(key, span.first(), span.last()));
+            }
+        }
+        return leaves;
+    }
+
+    private static StampSums.Sum plus(StampSums.Sum one, StampSums.Sum other) {
+        return new StampSums.Sum(
+                one.stamp(),
+                one.version() + other.version(),
+                Math.min(one.first(), other.first()),
+                Math.max(one.last(), other.last()));
     }
 
     @Override

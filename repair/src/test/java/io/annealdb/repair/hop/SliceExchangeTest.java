@@ -17,6 +17,7 @@ import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.AnswerCodec;
+import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.message.QuestionCodec;
 import io.annealdb.repair.ring.Hop;
@@ -27,11 +28,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SliceExchangeTest {
-    private static final SliceExchange.Thresholds ALWAYS = new SliceExchange.Thresholds(1, 0, 0);
+    private static final SliceExchange.Thresholds ALWAYS =
+            new SliceExchange.Thresholds(1, 0, 0, 0).withoutStamps();
     private static final int TICKS = 40;
 
     private int slicedQuestions;
@@ -137,9 +140,16 @@ class SliceExchangeTest {
     @Test
     void aSourceOfAnEarlierReleaseIsNotOfferedSlices() throws IOException {
         var asked =
-                new Question.Compare(1, ShardRoot.EMPTY, true, SettledCells.NONE, 0, true, false);
+                new Question.Compare(
+                        1,
+                        ShardRoot.EMPTY,
+                        true,
+                        SettledCells.NONE,
+                        0,
+                        Set.of(Capability.SUBCELLS));
         byte[] answer = LocalSuccessor.of(afterOutages(1).get(0)).ask(QuestionCodec.encode(asked));
-        assertThat(((Answer.ContentDiffers) AnswerCodec.decode(answer)).slices()).isFalse();
+        assertThat(((Answer.ContentDiffers) AnswerCodec.decode(answer)).capabilities())
+                .containsExactly(Capability.SUBCELLS);
     }
 
     @Test

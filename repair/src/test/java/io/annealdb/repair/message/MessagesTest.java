@@ -13,6 +13,7 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.message.LeafQuestion.PointClass;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,8 +57,10 @@ class MessagesTest {
                 new Question.Compare(
                         0, ShardRoot.EMPTY, false, SettledCells.NONE.adopt(-7, CellSet.NONE)),
                 new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, -7),
-                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, false, false),
-                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, true, false),
+                new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, Set.of()),
+                new Question.Compare(
+                        0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, Set.of(Capability.SLICES)),
+                new Question.Stamps(new StampSums.Scope(63, -2, new SliceSet(6), 100_000)),
                 new Question.CellSlices(9, new Cell(63, 2)),
                 new Question.CellRest(9, new Cell(1, 63), new SliceSet(-2)),
                 new Question.InSlices(
@@ -105,6 +109,13 @@ class MessagesTest {
     static Stream<Answer> answers() {
         Answer.DeleteIds ids = new Answer.DeleteIds(List.of(3L, -4L), true);
         return Stream.of(
+                Answer.Stamps.TOO_MANY,
+                new Answer.Stamps(
+                        List.of(-1L, 0L),
+                        List.of(
+                                new StampSums.Sum(
+                                        new Stamp(7, 1, 2), -3, Long.MIN_VALUE, Long.MAX_VALUE),
+                                new StampSums.Sum(new Stamp(-7, -1, -1), 3, 5, 5))),
                 new Answer.Equal(ReplicaHealth.DAMAGED),
                 new Answer.SettledDiffers(SettledCells.NONE.adopt(9, CellSet.NONE)),
                 new Answer.DeletesDiffer(
@@ -165,12 +176,13 @@ class MessagesTest {
         windows[63] = -5;
         Answer.ContentDiffers answer =
                 new Answer.ContentDiffers(
-                        ReplicaHealth.WHOLE, 10, windows, new long[64], true, true);
+                        ReplicaHealth.WHOLE, 10, windows, new long[64], Capability.ALL);
         byte[] bytes = AnswerCodec.encode(answer);
         assertThat(bytes).hasSizeLessThan(40);
         Answer.ContentDiffers read = (Answer.ContentDiffers) AnswerCodec.decode(bytes);
         assertThat(read.windows()).isEqualTo(windows);
         assertThat(read.buckets()).isEqualTo(new long[64]);
+        assertThat(read.capabilities()).isEqualTo(Capability.ALL);
     }
 
     private static PointKeys keys(Random random) {

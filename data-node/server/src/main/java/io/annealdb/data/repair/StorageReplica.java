@@ -3,6 +3,7 @@ package io.annealdb.data.repair;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
@@ -11,6 +12,7 @@ import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.repair.compare.ReplicaHealth;
@@ -24,6 +26,7 @@ import io.annealdb.storage.SummedView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A shard of the engine as a comparison sees it. */
 final class StorageReplica implements ShardReplica {
@@ -108,6 +111,11 @@ final class StorageReplica implements ShardReplica {
         @Override
         public List<CellDigest> sliceSums(int window, int bucket) {
             return view.sliceSums(window, bucket);
+        }
+
+        @Override
+        public Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) {
+            return view.stampSums(scope, marks);
         }
 
         @Override

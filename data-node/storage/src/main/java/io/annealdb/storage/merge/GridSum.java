@@ -1,22 +1,17 @@
 package io.annealdb.storage.merge;
 
-import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 
 /** Adds merged rows to the cells of a grid. For one thread. */
 public final class GridSum {
     private final GridGeometry geometry;
     private final ItemHash hash;
-    private final Map<Shape.Column, Long> fieldHashes = new HashMap<>();
-    private Shape.Column[] lanes;
-    private long[] laneHash; // of the lanes, mostly those of the rows before
+    private final FieldHashes fieldHashes;
     private long[] rowHash = new long[64];
     private int[] windowOf = new int[64];
     private long[] stampHash = new long[64];
@@ -32,6 +27,7 @@ public final class GridSum {
     public GridSum(GridGeometry geometry) {
         this.geometry = geometry;
         this.hash = new ItemHash(geometry.key());
+        this.fieldHashes = new FieldHashes(hash);
     }
 
     public ItemHash hash() {
@@ -52,7 +48,7 @@ public final class GridSum {
         }
         hashRows(series, rows.times(), size);
         hashStamps(rows.stamps());
-        hashLanes(rows.lanes());
+        long[] laneHash = fieldHashes.of(rows.lanes());
         int bucket = GridGeometry.bucket(series);
         for (int lane = 0; lane < rows.lanes().length; lane++) {
             if (rows.present(lane) > 0) {
@@ -64,17 +60,6 @@ public final class GridSum {
                 addLane(grid, bucket, series, laneHash[lane], bits, rows.stampOf(lane), size);
             }
         }
-    }
-
-    private void hashLanes(Shape.Column[] ofRows) {
-        if (lanes != ofRows) {
-            lanes = ofRows;
-            laneHash = Arrays.stream(ofRows).mapToLong(this::fieldHash).toArray();
-        }
-    }
-
-    private long fieldHash(Shape.Column column) {
-        return fieldHashes.computeIfAbsent(column, c -> hash.field(c.name(), c.type()));
     }
 
     private void hashRows(SeriesHash series, long[] times, int size) {

@@ -8,6 +8,7 @@ import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
@@ -61,9 +62,26 @@ final class CellReads {
                 SliceSet some = new SliceSet(random.nextLong() & random.nextLong());
                 assertThat(view.seriesSums(window, bucket, some).total())
                         .isEqualTo(total(slices, some));
+                assertStampsAddUp(view, window, bucket, some, total(slices, some));
                 assertThat(view.seriesCounts(window, bucket)).isEqualTo(counts(byCell.get(cell)));
             }
         }
+    }
+
+    private static void assertStampsAddUp(
+            ShardView view, int window, int bucket, SliceSet some, CellDigest sum) {
+        var scope = new StampSums.Scope(window, 1L << bucket, some, Integer.MAX_VALUE);
+        StampSums sums = view.stampSums(scope, stamp -> true).orElseThrow();
+        StampSums.Bucket cell = sums.buckets().get(bucket);
+        assertThat(sums.sums().stream().mapToLong(StampSums.Sum::version).sum())
+                .isEqualTo(cell.version())
+                .isEqualTo(sum.version());
+        assertThat(cell.values()).isEqualTo(sum.values());
+        assertThat(cell.marked().get())
+                .hasSize(cell.series())
+                .hasSize(view.seriesSums(window, bucket, some).size());
+        var fewer = new StampSums.Scope(window, 1L << bucket, some, sums.sums().size() - 1);
+        assertThat(view.stampSums(fewer, stamp -> false)).isEmpty();
     }
 
     private static long version(SubcellSums sums, int window, int bucket) {

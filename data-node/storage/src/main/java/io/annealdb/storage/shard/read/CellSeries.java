@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
@@ -7,6 +8,7 @@ import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.GridSum;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -14,6 +16,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -86,6 +90,10 @@ final class CellSeries {
         return new SeriesCounter(
                         snapshot, index, geometry.windowStart(window), geometry.windowLast(window))
                 .count(members.of(window, bucket, SliceSet.ALL));
+    }
+
+    Optional<StampSums> byStamp(StampSums.Scope scope, Predicate<Stamp> marks) {
+        return new CellStamps(index, readerOf(scope.window()), geometry, scope, marks).sum(members);
     }
 
     private SeriesReader readerOf(int window) {

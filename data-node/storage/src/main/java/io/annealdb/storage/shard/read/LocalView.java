@@ -12,11 +12,13 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
+import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.ShardView;
@@ -418,6 +420,11 @@ public final class LocalView extends IndexedNames implements ShardView {
     @Override
     public List<CellDigest> sliceSums(int window, int bucket) {
         return cells().in(window).bySlice(window, bucket);
+    }
+
+    @Override
+    public Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) {
+        return cells().in(scope.window()).byStamp(scope, marks);
     }
 
     @Override

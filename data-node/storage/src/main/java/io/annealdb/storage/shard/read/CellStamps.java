@@ -1,0 +1,110 @@
+package io.annealdb.storage.shard.read;
+
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.Stamp;
+import io.annealdb.points.digest.GridGeometry;
+import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.ItemHash.SeriesHash;
+import io.annealdb.points.digest.StampSums;
+import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.merge.StampSummer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.roaringbitmap.RoaringBitmap;
+
+/** One pass over the series of some cells, which sums their values by stamp. */
+final class CellStamps {
+    private final SeriesIndex index;
+    private final SeriesReader reader;
+    private final StampSums.Scope scope;
+    private final List<SeriesReader.Wanted> spans;
+    private final ItemHash hash;
+    private final StampSummer summer;
+
+    // By bucket.
+    private final long[] versions = new long[GridGeometry.BUCKETS];
+    private final long[] values = new long[GridGeometry.BUCKETS];
+    private final int[] counts = new int[GridGeometry.BUCKETS];
+    private final RoaringBitmap[] marked = CellMembers.emptyBuckets();
+
+    private long allValues; // without those of the series at hand
+    private long seriesValuesMax;
+
+    CellStamps(
+            SeriesIndex index,
+            SeriesReader reader,
+            GridGeometry geometry,
+            StampSums.Scope scope,
+            Predicate<Stamp> marks) {
+        this.index = index;
+        this.reader = reader;
+        this.scope = scope;
+        this.spans =
+                scope.slices().spans(geometry, scope.window()).stream()
+                        .map(span -> SeriesReader.Wanted.versions(span.first(), span.last()))
+                        .toList();
+        this.hash = new ItemHash(geometry.key());
+        this.summer = new StampSummer(hash, marks);
+    }
+
+    /** Empty if there are too many series, values or stamps. */
+    Optional<StampSums> sum(CellMembers members) {
+        RoaringBitmap series = new RoaringBitmap();
+        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+            if (scope.contains(bucket)) {
+                series.or(members.of(scope.window(), bucket, scope.slices()));
+            }
+        }
+        if (series.getLongCardinality() > StampSums.Scope.SERIES_MAX) {
+            return Optional.empty();
+        }
+        index.catalog().forEachKey(series, null, this::add);
+        if (isFull()) {
+            return Optional.empty();
+        }
+        List<StampSums.Bucket> buckets =
+                IntStream.range(0, GridGeometry.BUCKETS).mapToObj(this::bucket).toList();
+        return Optional.of(new StampSums(summer.sums(), buckets, seriesValuesMax));
+    }
+
+    private boolean isFull() {
+        return summer.stamps() > scope.stampsMax()
+                || allValues + summer.seriesValues() > StampSums.Scope.VALUES_MAX;
+    }
+
+    /** Whether further series are wanted. */
+    private boolean add(SeriesKey key, int id) {
+        SeriesHash series = hash.series(key);
+        allValues += summer.seriesValues();
+        summer.start(series);
+        for (SeriesReader.Wanted span : spans) {
+            reader.startAll(key, id, span);
+            while (!isFull() && reader.next()) {
+                summer.add(reader.rows());
+            }
+        }
+        int bucket = GridGeometry.bucket(series);
+        versions[bucket] += summer.seriesVersion();
+        values[bucket] += summer.seriesValues();
+        counts[bucket] += summer.seriesValues() > 0 ? 1 : 0;
+        if (summer.seriesMarked()) {
+            marked[bucket].add(id);
+            seriesValuesMax = Math.max(seriesValuesMax, summer.seriesValues());
+        }
+        return !isFull();
+    }
+
+    private StampSums.Bucket bucket(int bucket) {
+        return new StampSums.Bucket(
+                versions[bucket], values[bucket], counts[bucket], () -> keys(marked[bucket]));
+    }
+
+    private List<SeriesKey> keys(RoaringBitmap series) {
+        List<SeriesKey> keys = new ArrayList<>(series.getCardinality());
+        index.catalog().forEachKey(series, (key, id) -> keys.add(key));
+        return keys;
+    }
+}

@@ -159,7 +159,7 @@ class StampExchangeTest {
 
     @Test
     void stampsChangeNothingOfWhatIsFoundAndSent() throws IOException {
-        int seeds = Integer.getInteger("seeds", 30);
+        int seeds = 30;
         for (int seed = 0; seed < seeds; seed++) {
             assertThat(outcome(seed, ALWAYS))
                     .as("seed %d", seed)

@@ -4,6 +4,7 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Shape.Column;
+import io.annealdb.points.Stamp;
 import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
@@ -61,6 +62,47 @@ public final class CacheRuns {
             place = cache.before(place);
         }
         return place != CachedSeries.NO_ROW;
+    }
+
+    /**
+     * Whether there is such a row that none of some deletes hides.
+     *
+     * @param deletes all speak of the series
+     */
+    public static boolean anyVisible(
+            RowCache cache, CachedSeries series, long mark, List<Delete> deletes) {
+        for (long place = series.tail();
+                place != CachedSeries.NO_ROW;
+                place = cache.before(place)) {
+            if (place < mark && !isHidden(cache, place, deletes)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isHidden(RowCache cache, long place, List<Delete> deletes) {
+        long time = cache.time(place);
+        for (int i = 0; i < deletes.size(); i++) {
+            Delete delete = deletes.get(i);
+            if (delete.minTime() <= time
+                    && time <= delete.maxTime()
+                    && isBelow(cache, place, delete.stamp())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isBelow(RowCache cache, long place, Stamp stamp) {
+        StampTable stamps = cache.stamps();
+        int number = cache.stampNumber(place);
+        return StampTable.compare(
+                        stamps.hlc(number),
+                        stamps.rest(number),
+                        stamp.hlc(),
+                        StampTable.rest(stamp))
+                < 0;
     }
 
     /** As many as {@link #gather} gives; perhaps with those that came after the mark. */
@@ -215,13 +257,8 @@ public final class CacheRuns {
     /** Whether any row has a stamp below that of one of the deletes. */
     public boolean anyBelow(List<Delete> deletes) {
         for (Delete delete : deletes) {
-            long hlc = delete.stamp().hlc();
-            long rest = StampTable.rest(delete.stamp());
             for (int i = first; i < places.length; i++) {
-                int stamp = cache.stampNumber(places[i]);
-                if (StampTable.compare(
-                                cache.stamps().hlc(stamp), cache.stamps().rest(stamp), hlc, rest)
-                        < 0) {
+                if (isBelow(cache, places[i], delete.stamp())) {
                     return true;
                 }
             }

@@ -7,6 +7,8 @@ import io.annealdb.storage.block.BlockCursor;
 import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.cache.CacheRuns;
+import io.annealdb.storage.cache.CachedSeries;
+import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
@@ -14,6 +16,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -22,6 +25,8 @@ import org.roaringbitmap.RoaringBitmap;
  * a file shows is remembered until there is another delete. For one thread.
  */
 record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
+    private static final int SERIES_PER_CHECKPOINT = 256;
+
     /** From the first time of some deletes to the last. */
     private record Hull(long first, long last) {
         static Hull of(List<Delete> deletes) {
@@ -43,8 +48,10 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         for (ShardFile file : snapshot.files()) {
             hidden.andNot(snapshot.kept().shownBy(file.file(), () -> shownBy(file)));
         }
-        if (!hidden.isEmpty() && snapshot.hasCachedRows()) {
-            hidden.andNot(shownByCaches(hidden));
+        for (Snapshot.Part cache : snapshot.caches()) {
+            if (cache.mark() > 0 && !hidden.isEmpty()) {
+                hidden.andNot(shownBy(cache, hidden));
+            }
         }
         series.andNot(hidden);
     }
@@ -67,7 +74,13 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
         shown.andNot(doubtful);
         Snapshot ofFile = Snapshot.ofFiles(List.of(file), snapshot.kept());
-        shown.or(read(ofFile.withCheckpoint(snapshot.checkpoint()), doubtful));
+        shown.or(
+                new SeriesInTime(
+                                ofFile.withCheckpoint(snapshot.checkpoint()),
+                                index,
+                                Long.MIN_VALUE,
+                                Long.MAX_VALUE)
+                        .afterDeletes(doubtful));
         return shown;
     }
 
@@ -98,30 +111,25 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         return found;
     }
 
-    private RoaringBitmap shownByCaches(RoaringBitmap series) {
-        RoaringBitmap shown = new RoaringBitmap();
-        RoaringBitmap doubtful = new RoaringBitmap();
-        for (Snapshot.Part part : snapshot.caches()) {
-            part.cache()
-                    .forEachSeries(
-                            held -> {
-                                if (series.contains(held.id())
-                                        && CacheRuns.any(part.cache(), held, part.mark())) {
-                                    long newest = held.maxTime();
-                                    (snapshot.deletesFor(held.key(), newest, newest).isEmpty()
-                                                    ? shown
-                                                    : doubtful)
-                                            .add(held.id());
-                                }
-                            });
+    /** Only series that the postings of a delete name are looked at, newest row first. */
+    private RoaringBitmap shownBy(Snapshot.Part part, RoaringBitmap series) {
+        RowCache cache = part.cache();
+        RoaringBitmap shown = RoaringBitmap.and(series, cache.ids());
+        SeriesPredicate deleted = snapshot.kept().series(cache.minTime(), cache.maxTime());
+        RoaringBitmap hidden = new RoaringBitmap();
+        int visited = 0;
+        for (IntIterator ids = index.catalog().selectHeld(deleted, shown).getIntIterator();
+                ids.hasNext(); ) {
+            if (++visited % SERIES_PER_CHECKPOINT == 0) {
+                snapshot.checkpoint().run();
+            }
+            CachedSeries held = part.held(ids.next());
+            List<Delete> deletes = snapshot.deletesFor(held.key(), held.minTime(), held.maxTime());
+            if (!CacheRuns.anyVisible(cache, held, part.mark(), deletes)) {
+                hidden.add(held.id());
+            }
         }
-        doubtful.andNot(shown);
-        shown.or(read(snapshot, doubtful));
+        shown.andNot(hidden);
         return shown;
-    }
-
-    /** Those of which a row can be read. */
-    private RoaringBitmap read(Snapshot from, RoaringBitmap series) {
-        return new SeriesInTime(from, index, Long.MIN_VALUE, Long.MAX_VALUE).afterDeletes(series);
     }
 }

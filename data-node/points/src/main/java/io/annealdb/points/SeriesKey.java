@@ -68,6 +68,19 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
         return this;
     }
 
+    /**
+     * The same tags in another measurement.
+     *
+     * @param measurement a key without tags
+     */
+    public SeriesKey movedTo(SeriesKey measurement) {
+        int tags = partEnd(bytes, 0);
+        int length = measurement.bytes.length;
+        byte[] moved = Arrays.copyOf(measurement.bytes, length + bytes.length - tags);
+        System.arraycopy(bytes, tags, moved, length, bytes.length - tags);
+        return new SeriesKey(moved);
+    }
+
     /** An equal key that is another object; it shares the bytes, and what is known of them. */
     public SeriesKey copy() {
         SeriesKey copy = new SeriesKey(bytes);

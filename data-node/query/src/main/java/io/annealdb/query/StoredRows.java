@@ -1,5 +1,6 @@
 package io.annealdb.query;
 
+import io.annealdb.points.SeriesKey;
 import java.util.Iterator;
 
 /**
@@ -7,6 +8,9 @@ import java.util.Iterator;
  * in blocks; a float that is no finite number stands for null in these.
  */
 public interface StoredRows extends Iterator<Object[]> {
+    /** The measurement, with the tags that the rows are grouped by. */
+    SeriesKey series();
+
     /**
      * The rows that come next; fewer than wanted at the end, and where they are large.
      *

@@ -49,6 +49,20 @@ final class Answer {
         }
     }
 
+    /** Not read again in blocks: for tests that count what the shards are asked. */
+    static String once(FakeCluster cluster, String statement, QueryContext context) {
+        try (QueryResult result = begin(cluster, statement, context)) {
+            StringBuilder out = new StringBuilder();
+            result.forEachRemaining(series -> append(series, out));
+            return out.toString().stripTrailing();
+        }
+    }
+
+    static String once(FakeCluster cluster, String statement) {
+        return once(
+                cluster, statement, Contexts.alone("db", null, NOW, QueryLimits.NONE, () -> false));
+    }
+
     /** Runs a statement once, for what it asks and notes; its rows are dropped. */
     static void read(FakeCluster cluster, String statement, QueryContext context) {
         try (QueryResult result = begin(cluster, statement, context)) {
@@ -77,7 +91,7 @@ final class Answer {
     private static void append(SeriesBlock block, StringBuilder out) {
         for (int series = 0, row = 0; series < block.size(); series++) {
             SeriesKey key = block.rows().runs()[row].series();
-            out.append(block.name());
+            out.append(key.measurement());
             block.tags().forEach(tag -> out.append(" " + tag + "=" + key.tag(tag)));
             out.append(" | ").append(String.join(" ", block.columns()));
             for (; row < block.ends()[series]; row++) {

@@ -119,7 +119,7 @@ class DifferentFieldsTest {
     @Test
     void theMeasurementThatIsWrittenIsReadBeforeAnyRowIsGiven() {
         write(30, 20);
-        assertThat(Answer.of(cluster, "SELECT count(*) INTO m020 FROM /.*/").lines()).hasSize(30);
+        assertThat(Answer.once(cluster, "SELECT count(*) INTO m020 FROM /.*/").lines()).hasSize(30);
         assertThat(cluster.totals())
                 .as("once each shard")
                 .isEqualTo(cluster.open("db", null, 0, 9_000).size());

@@ -204,8 +204,9 @@ class ManyShardGroupsTest {
             String fields = " f=" + row + ",g=1," + text + " " + row * 2;
             cluster.write("db", "m" + (10 + row % 20) + ",h=h" + row % 3 + fields);
         }
-        String together = Answer.of(cluster, statement.formatted("/.*/"));
+        String together = Answer.once(cluster, statement.formatted("/.*/"));
         assertThat(cluster.rowsScanned()).isBetween(20, 20 * 6);
+        assertThat(Answer.of(cluster, statement.formatted("/.*/"))).isEqualTo(together);
         for (int measurement = 10; measurement < 30; measurement++) {
             String alone = Answer.of(cluster, statement.formatted("m" + measurement));
             assertThat(together).contains(alone);

@@ -97,10 +97,48 @@ class SeriesSliceTest {
             cluster.write("db", "m" + row / 4 + ",h=h" + row / 2 % 2 + ",p=" + row % 2 + " f=1 1");
         }
 
-        assertThat(Answer.of(cluster, "SELECT f FROM /m/ GROUP BY h SLIMIT 1").lines())
+        assertThat(Answer.once(cluster, "SELECT f FROM /m/ GROUP BY h SLIMIT 1").lines())
                 .hasSize(1_100)
                 .allMatch(table -> table.contains("h=h0"));
         assertThat(cluster.rowsScanned()).isEqualTo(1_100 * 2);
+    }
+
+    /** The keys of the picked series are more than one request may name. */
+    @Test
+    void longKeysOfManyMeasurementsArePickedInSeveralRequests() {
+        FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
+        String label = ",label=" + "x".repeat(10_000);
+        for (int row = 0; row < 50 * 3; row++) {
+            cluster.write("db", "m" + row / 3 + ",h=h" + row % 3 + label + " f=" + row + " 1");
+        }
+
+        for (String select : List.of("f", "max(f)", "cumulative_sum(f)", "percentile(f, 99)")) {
+            String statement = "SELECT " + select + " FROM /m/ GROUP BY * SLIMIT 2 SOFFSET 1";
+            long before = cluster.rowsScanned();
+            String picked = Answer.once(cluster, statement);
+            assertThat(picked.lines().map(table -> table.split(" ")[1]))
+                    .as(statement)
+                    .hasSize(50 * 2)
+                    .doesNotContain("h=h0");
+            assertThat(cluster.rowsScanned() - before).as(statement).isEqualTo(50 * 2);
+        }
+    }
+
+    @Test
+    void moreGroupsThanAreHeldAtOnceArePickedInRangesOfMeasurements() {
+        FakeCluster cluster = new FakeCluster(100, 1, 50).create("db");
+        for (int row = 0; row < 5 * 4; row++) {
+            cluster.write("db", "m" + row / 4 + ",h=h" + row % 4 + " f=" + row + " 1");
+        }
+
+        assertThat(
+                        Answer.once(
+                                        cluster,
+                                        "SELECT f FROM /m/, m0 GROUP BY h SLIMIT 3000 SOFFSET 3")
+                                .lines())
+                .hasSize(5)
+                .allMatch(table -> table.contains("h=h3"));
+        assertThat(cluster.rowsScanned()).isEqualTo(5 + 1);
     }
 
     @Test
@@ -111,7 +149,8 @@ class SeriesSliceTest {
         }
         String statement = "SELECT f FROM /m/ GROUP BY h SLIMIT 20";
 
-        assertThat(Answer.of(cluster, statement, Contexts.withShare(2 << 10)).lines()).hasSize(40);
+        assertThat(Answer.once(cluster, statement, Contexts.withShare(2 << 10)).lines())
+                .hasSize(40);
         assertThat(cluster.passes()).isEqualTo(1);
     }
 

@@ -1,12 +1,10 @@
 package io.annealdb.query.exec;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.NameSource;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,8 +90,11 @@ public final class FirstGroups {
         }
     }
 
-    /** Of each measurement its groups in their order, with the series that stand for them. */
-    public Collection<Map<GroupKey, List<SeriesKey>>> byMeasurement() {
-        return Each.map(measurements.values(), one -> one.groups);
+    /**
+     * Takes out the groups of a measurement: in their order, with the series that stand for them.
+     */
+    public Map<GroupKey, List<SeriesKey>> remove(String measurement) {
+        OfMeasurement removed = measurements.remove(measurement);
+        return removed == null ? Map.of() : removed.groups;
     }
 }

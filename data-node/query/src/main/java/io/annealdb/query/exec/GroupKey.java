@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /**
  * What makes one series of the answer: a measurement, and the values of the tags grouped by. Both
  * stand in one text of bytes, since an answer may have very many groups, all to be compared and
- * sorted. Two zeros end each part, and a zero within a part has a 255 behind it: so texts sort as
+ * sorted. Two zeros end each part, and a zero within a part has a 255 after it: so texts sort as
  * InfluxDB orders its answers.
  */
 public final class GroupKey implements Comparable<GroupKey> {
@@ -47,7 +47,7 @@ public final class GroupKey implements Comparable<GroupKey> {
 
     /**
      * @param tags names, sorted; the same list in all keys of a statement
-     * @param values one a tag, empty where a series lacks it
+     * @param values one a tag, empty where a series is missing it
      */
     public static GroupKey of(String measurement, List<String> tags, List<String> values) {
         ByteWriter text = new ByteWriter(64);
@@ -56,9 +56,13 @@ public final class GroupKey implements Comparable<GroupKey> {
         return new GroupKey(tags, text.toBytes());
     }
 
-    /** What {@link #write} wrote of a key with these tags. */
-    static GroupKey read(ByteReader in, List<String> tags) {
-        ByteWriter text = new ByteWriter(64);
+    /**
+     * What {@link #write} wrote of a key with these tags.
+     *
+     * @param text is overwritten
+     */
+    static GroupKey read(ByteReader in, List<String> tags, ByteWriter text) {
+        text.clear();
         for (int part = 0; part <= tags.size(); part++) {
             append(in.readBlock(), text);
         }
@@ -86,7 +90,7 @@ public final class GroupKey implements Comparable<GroupKey> {
 
     /** The same values of tags in another measurement. */
     public GroupKey withMeasurement(String measurement) {
-        return of(measurement, tags, List.copyOf(tagMap().values()));
+        return of(measurement, tags, tagValues());
     }
 
     /** For another node: the measurement and each value, as a length and bytes. */
@@ -179,9 +183,13 @@ public final class GroupKey implements Comparable<GroupKey> {
         return parts(1).get(0);
     }
 
-    /** The tags by name, sorted; empty where a series lacks one. */
+    /** The tags by name, sorted; empty where a series is missing one. */
     public Map<String, String> tagMap() {
-        return new GroupTags(tags, parts(1 + tags.size()).subList(1, 1 + tags.size()));
+        return new GroupTags(tags, this);
+    }
+
+    List<String> tagValues() {
+        return parts(1 + tags.size()).subList(1, 1 + tags.size());
     }
 
     /** A series of the group, with no other tags. */
@@ -192,9 +200,8 @@ public final class GroupKey implements Comparable<GroupKey> {
         }
         byte[] key = new byte[length];
         int at = 0;
-        for (int part = 0, from = 0, end; part <= tags.size(); part++, from = end + END.length) {
-            end = end(from);
-            if (part > 0 && end > from) {
+        for (int part = 0, from = 0; part <= tags.size(); part++, from += END.length) {
+            if (part > 0 && bytes[from] != 0) {
                 String tag = tags.get(part - 1);
                 key[at++] = ',';
                 for (int i = 0; i < tag.length(); i++) {
@@ -205,22 +212,26 @@ public final class GroupKey implements Comparable<GroupKey> {
                 }
                 key[at++] = '=';
             }
-            for (int i = from; i < end; i++) {
-                if (isEscaped(bytes[i])) {
-                    return SeriesKey.of(measurement(), tagMap());
-                }
-                key[at++] = bytes[i];
+            while (!isEscaped(bytes[from])) {
+                key[at++] = bytes[from++];
+            }
+            if (bytes[from] != 0 || bytes[from + 1] != 0) {
+                return SeriesKey.of(measurement(), tagMap());
             }
         }
         return SeriesKey.ofCanonical(key, 0, at);
     }
 
-    /** Whether a letter is written in some other way in a series' key or here, or may be. */
-    private static boolean isEscaped(byte letter) {
-        return letter == ',' || letter == ' ' || letter == '=' || letter == '\\' || letter == 0;
+    /** Whether a character is written in some other way in a series' key or here, or may be. */
+    private static boolean isEscaped(byte character) {
+        return character == ','
+                || character == ' '
+                || character == '='
+                || character == '\\'
+                || character == 0;
     }
 
-    /** Where a part ends that begins at a place. */
+    /** Where a part ends that begins at an offset. */
     private int end(int from) {
         return end(bytes, from);
     }

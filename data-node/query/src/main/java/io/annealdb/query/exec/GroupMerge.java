@@ -5,7 +5,6 @@ import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.exec.BucketStore.Piece;
 import io.annealdb.query.partial.PickedRow;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -37,17 +36,19 @@ final class GroupMerge implements Iterator<HeldGroups> {
         this.store = store;
         this.staysOnDisk = staysOnDisk;
         this.ascending = ascending;
-        Comparator<Cursor> byKey = Comparator.comparing(Cursor::key);
-        // What floats add up to depends on the order in which parts come.
-        this.cursors =
-                new PriorityQueue<>(
-                        (ascending ? byKey : byKey.reversed()).thenComparingInt(Cursor::place));
+        this.cursors = new PriorityQueue<>(this::compare);
         for (int place = 0; place < runs.size(); place++) {
             Cursor cursor = new Cursor(runs.get(place), place);
             if (cursor.advance()) {
                 cursors.add(cursor);
             }
         }
+    }
+
+    /** What floats add up to depends on the order in which the parts of a group come. */
+    private int compare(Cursor one, Cursor other) {
+        int order = ascending ? one.key.compareTo(other.key) : other.key.compareTo(one.key);
+        return order != 0 ? order : Integer.compare(one.place, other.place);
     }
 
     @Override
@@ -63,7 +64,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
         }
         HeldGroups some = new HeldGroups(what, beside);
         do {
-            GroupKey key = cursors.element().key();
+            GroupKey key = cursors.element().key;
             int group = some.numbers().of(key);
             if (staysOnDisk.test(key)) {
                 some.leaveOnDisk(group, mergeOnDisk(key), store);
@@ -96,7 +97,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
 
     /** The first run that stands at a group; null if none does. */
     private Cursor take(GroupKey key) {
-        return !cursors.isEmpty() && cursors.element().key().equals(key) ? cursors.remove() : null;
+        return !cursors.isEmpty() && cursors.element().key.equals(key) ? cursors.remove() : null;
     }
 
     /** The same after one that was taken. */
@@ -114,33 +115,25 @@ final class GroupMerge implements Iterator<HeldGroups> {
         private int blocksRead;
         private HeldGroups block = new HeldGroups(what, beside);
         private int group;
+        private GroupKey key; // of that group
 
         Cursor(SpilledBlocks run, int place) {
             this.run = run;
             this.place = place;
         }
 
-        int place() {
-            return place;
-        }
-
-        GroupKey key() {
-            return block.numbers().key(group);
-        }
-
         /** Goes to the next group; false at the end. */
         boolean advance() {
             group += ascending ? 1 : -1;
-            if (group >= 0 && group < block.size()) {
-                return true;
+            if (group < 0 || group >= block.size()) {
+                if (blocksRead == run.size()) {
+                    return false;
+                }
+                block = read(run.block(ascending ? blocksRead : run.size() - 1 - blocksRead));
+                blocksRead++;
+                group = ascending ? 0 : block.size() - 1;
             }
-            if (blocksRead == run.size()) {
-                return false;
-            }
-            int next = ascending ? blocksRead : run.size() - 1 - blocksRead;
-            blocksRead++;
-            block = read(run.block(next));
-            group = ascending ? 0 : block.size() - 1;
+            key = block.numbers().key(group);
             return true;
         }
 

@@ -11,15 +11,16 @@ import java.util.function.BiConsumer;
 
 /**
  * The tags of a group, to be gone through in order. {@code GROUP BY *} gives each group the tags of
- * all measurements, hundreds perhaps and nearly all empty: so it has no entries of its own.
+ * all measurements, hundreds perhaps and nearly all empty: so it has no entries of its own. Values
+ * are decoded each time they are gone through.
  */
 final class GroupTags extends AbstractMap<String, String> {
     private final List<String> names;
-    private final List<String> values;
+    private final GroupKey group;
 
-    GroupTags(List<String> names, List<String> values) {
+    GroupTags(List<String> names, GroupKey group) {
         this.names = names;
-        this.values = values;
+        this.group = group;
     }
 
     @Override
@@ -29,6 +30,7 @@ final class GroupTags extends AbstractMap<String, String> {
 
     @Override
     public void forEach(BiConsumer<? super String, ? super String> action) {
+        List<String> values = group.tagValues();
         for (int i = 0; i < names.size(); i++) {
             action.accept(names.get(i), values.get(i));
         }
@@ -39,7 +41,7 @@ final class GroupTags extends AbstractMap<String, String> {
         return new AbstractSet<>() {
             @Override
             public Iterator<Map.Entry<String, String>> iterator() {
-                Iterator<String> each = values.iterator();
+                Iterator<String> each = group.tagValues().iterator();
                 return Iterators.transform(names.iterator(), name -> Map.entry(name, each.next()));
             }
 

@@ -447,8 +447,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public static GroupTotals decode(Aggregation what, byte[] bytes) {
         ByteReader in = new ByteReader(bytes, 0, bytes.length);
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
+        ByteWriter text = new ByteWriter(64);
         while (in.readByte() == 1) {
-            GroupKey key = GroupKey.read(in, what.tags());
+            GroupKey key = GroupKey.read(in, what.tags(), text);
             totals.groups().read(totals.groups().numbers().of(key), in);
         }
         in.end();

@@ -13,6 +13,7 @@ import io.annealdb.query.partial.DistinctTexts;
 import io.annealdb.query.plan.BoundSelect;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,35 +24,37 @@ import java.util.function.Predicate;
  *
  * @param listed empty if they are picked, or memory has no room for them
  * @param shown whether a group of the {@link #narrowed} reads is one of them
- * @param picked their series, if these were found without a list of all
+ * @param picked their series by measurement, if these were found without a list of all
  */
 public record GroupChoice(
         Optional<SeriesGroups> listed,
         Predicate<GroupKey> shown,
-        Optional<SeriesPredicate> picked) {
+        Optional<Map<String, SeriesPredicate>> picked) {
     /** Of a statement without such limits. */
     public static final GroupChoice ALL =
             new GroupChoice(Optional.empty(), group -> true, Optional.empty());
 
     /**
+     * @param each one for each measurement
      * @param shards in which the reads are, those of subqueries aside
      * @throws QueryException if there are more series than the statement may read
      */
     public static GroupChoice of(
-            List<MeasurementRead> reads,
+            List<MeasurementRead> each,
             BoundSelect bound,
             OpenShards shards,
             QueryContext context) {
         SeriesLimits limits = SeriesLimits.of(bound, context);
         List<String> tags = SeriesGroups.sortedDimensions(bound);
         if (limits.slices() && !limits.counts()) {
-            Optional<SeriesPredicate> picked =
+            Optional<Map<String, SeriesPredicate>> picked =
                     new SlicePicker(limits.start(), limits.end(), tags)
-                            .pick(reads, shards, SeriesPages.pageBytes(context));
+                            .pick(each, shards, SeriesPages.pageBytes(context));
             if (picked.isPresent()) {
                 return new GroupChoice(Optional.empty(), ALL.shown, picked);
             }
         }
+        List<MeasurementRead> reads = MeasurementRead.together(each);
         Optional<SeriesGroups> few =
                 SeriesGroups.ifFew(
                         held -> new SeriesGroups(reads, tags, limits, null, shards, held),
@@ -88,9 +91,11 @@ public record GroupChoice(
         return new GroupChoice(Optional.of(listed), listed.keys()::contains, Optional.empty());
     }
 
-    /** Some reads, of only the series that are picked. */
+    /** Some reads, each of one measurement, of only the series that are picked. */
     public List<MeasurementRead> narrowed(List<MeasurementRead> reads) {
-        return picked.isEmpty() ? reads : Each.map(reads, read -> read.among(picked.get()));
+        return picked.isEmpty()
+                ? reads
+                : Each.map(reads, read -> read.among(picked.get().get(read.measurement())));
     }
 
     /** Of some groups those that are shown. */

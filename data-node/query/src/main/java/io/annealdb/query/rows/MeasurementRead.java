@@ -132,7 +132,8 @@ public final class MeasurementRead {
         MeasurementRead last = null;
         for (MeasurementRead read : reads) {
             context.checkCancelled();
-            boolean alike = last != null && last.found.isReadLike(read.found);
+            boolean alike =
+                    last != null && last.picked == read.picked && last.found.isReadLike(read.found);
             last = alike ? last.copy(read.found, read.names) : columns.apply(read);
             out.add(last);
         }
@@ -161,6 +162,7 @@ public final class MeasurementRead {
                     && next < reads.size()
                     && bytes < NamedMeasurements.BYTES_MAX
                     && reads.get(next).found.goesWith(fields)
+                    && reads.get(next).picked == first.picked
                     && reads.get(next).sources().equals(first.sources())
                     && names.add(reads.get(next).measurement())) {
                 bytes += NamedMeasurements.bytes(reads.get(next).measurement());

@@ -176,7 +176,7 @@ public final class SeriesGroups {
                 }
                 if (!part.isFew()
                         || named.size() > SLICE_NAMED_MAX
-                        || keyBytes > SlicePicker.TEXT_BYTES_MAX) {
+                        || keyBytes > PickedSeries.TEXT_BYTES_MAX) {
                     return Optional.empty();
                 }
             }

@@ -67,7 +67,8 @@ record SliceBound(TagValuePages.Source source, List<String> tags, int groups) {
         while (!areEnough(values) && all.hasNext()) {
             String value = all.next();
             bytes += tag.length() + value.length();
-            if (bytes > SlicePicker.TEXT_BYTES_MAX / tags.size() || !TagValuePages.isPlain(value)) {
+            if (bytes > PickedSeries.TEXT_BYTES_MAX / tags.size()
+                    || !TagValuePages.isPlain(value)) {
                 return List.of();
             }
             values.add(value);

@@ -1,43 +1,40 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.Each;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Finds the groups that SLIMIT and SOFFSET pick, out of the series of all shards together. Each
  * node gives only the {@link FirstGroups} of its shards. For one thread.
  */
 final class SlicePicker {
-    /** Groups up to the end of the slice, of all measurements: some MB of heap. */
+    /**
+     * Groups up to the end of the slice, of the measurements that are listed at once: some MB of
+     * heap.
+     */
     private static final int HELD_MAX = 8_192;
-
-    /** For the tags of groups of several series, which each shard evaluates. */
-    private static final int TERMS_MAX = 2_048;
 
     /** Beyond it, sorting all groups on disk is faster than paging through values. */
     private static final int SKIPPED_VALUES_MAX = 1 << 17;
 
     /** A few thousand series: to list them costs less than to ask for the values of their tags. */
     private static final long FEW_SERIES_BYTES = 512 << 10;
-
-    /** Of the predicate that names the groups, which each node is sent. */
-    static final int TEXT_BYTES_MAX = PredicateCodec.BYTES_MAX / 8 * 3;
 
     private final long start;
     private final long end;
@@ -59,46 +56,67 @@ final class SlicePicker {
     }
 
     /**
-     * The series of the picked groups; once.
+     * The series of the picked groups, by measurement; once.
      *
+     * @param reads each of one measurement
      * @param pageBytes heap for names that are being listed
      * @return empty for a subquery, an empty slice, or groups that are too many to be named
      */
-    Optional<SeriesPredicate> pick(List<MeasurementRead> reads, OpenShards shards, long pageBytes) {
+    Optional<Map<String, SeriesPredicate>> pick(
+            List<MeasurementRead> reads, OpenShards shards, long pageBytes) {
         if (end == start || !Iterables.all(reads, SlicePicker::isOfShards)) {
             return Optional.empty();
         }
-        long measurements = Each.sum(reads, read -> read.measurements().size());
-        if (measurements == 1) {
+        PickedSeries picked = new PickedSeries(tags, pageBytes);
+        if (reads.size() == 1) {
             MeasurementRead read = reads.get(0);
             TagValuePages.Source source = new TagValuePages.Source(shards, stored(read), pageBytes);
             if (tags.size() == 1) {
                 Optional<SeriesPredicate> found = byOneTag(read, source);
                 if (found.isPresent()) {
-                    return found;
+                    return Optional.of(Map.of(read.measurement(), found.get()));
                 }
             } else if (listFirstGroups(read, source)) {
-                return named();
+                return name(List.of(read.measurement()), picked)
+                        ? Optional.of(picked.byMeasurement())
+                        : Optional.empty();
             }
         }
-        if (end > HELD_MAX / Math.max(1, measurements)) {
-            return Optional.empty();
+        return pickInRanges(reads, shards, pageBytes, picked)
+                ? Optional.of(picked.byMeasurement())
+                : Optional.empty();
+    }
+
+    /** As many measurements at a time as {@link #HELD_MAX} allows. */
+    private boolean pickInRanges(
+            List<MeasurementRead> reads, OpenShards shards, long pageBytes, PickedSeries picked) {
+        ListMultimap<String, MeasurementRead> byName =
+                Multimaps.index(reads, MeasurementRead::measurement);
+        List<String> names = List.copyOf(byName.keySet());
+        int atOnce = (int) (HELD_MAX / end);
+        if (atOnce == 0 || names.size() > (long) atOnce * PickedSeries.PREDICATES_MAX) {
+            return false;
         }
-        for (MeasurementRead read : reads) {
-            list(read, shards, pageBytes);
+        for (List<String> range : Lists.partition(names, atOnce)) {
+            List<MeasurementRead> some = new ArrayList<>();
+            range.forEach(name -> some.addAll(byName.get(name)));
+            MeasurementRead.together(some).forEach(read -> list(read, shards, pageBytes));
+            if (!name(range, picked)) {
+                return false;
+            }
         }
-        return named();
+        return true;
     }
 
     private Optional<SeriesPredicate> byOneTag(MeasurementRead read, TagValuePages.Source source) {
-        return end - start <= TERMS_MAX && start <= SKIPPED_VALUES_MAX
+        return end - start <= PickedSeries.TERMS_MAX && start <= SKIPPED_VALUES_MAX
                 ? new ValueSlice(source, tags.get(0), start, end).among(read.series())
                 : Optional.empty();
     }
 
     /** Whether the groups up to the end of the slice were found without listing many others. */
     private boolean listFirstGroups(MeasurementRead read, TagValuePages.Source source) {
-        if (end > TERMS_MAX) {
+        if (end > PickedSeries.TERMS_MAX) {
             return false;
         }
         long bytes = Math.min(FEW_SERIES_BYTES, source.pageBytes());
@@ -151,45 +169,15 @@ final class SlicePicker {
         return page;
     }
 
-    private Optional<SeriesPredicate> named() {
-        List<SeriesPredicate> keys = new ArrayList<>();
-        // Of groups with several series: many measurements have the same values.
-        Map<GroupKey, List<SeriesPredicate>> measurements = new TreeMap<>();
-        long bytes = 0;
-        for (Map<GroupKey, List<SeriesKey>> groups : first.byMeasurement()) {
-            for (GroupKey group : Iterables.skip(groups.keySet(), (int) start)) {
-                List<SeriesKey> some = groups.get(group);
-                if (some.size() == 1) {
-                    keys.add(new SeriesPredicate.SeriesIs(some.get(0)));
-                    bytes += some.get(0).bytes().length;
-                } else {
-                    measurements
-                            .computeIfAbsent(group.withMeasurement(""), values -> new ArrayList<>())
-                            .add(new SeriesPredicate.MeasurementIs(group.measurement()));
-                    bytes += group.measurement().getBytes(StandardCharsets.UTF_8).length;
-                }
+    /** Moves the groups that were listed of some measurements; false if they cannot be named. */
+    private boolean name(List<String> measurements, PickedSeries picked) {
+        for (String measurement : measurements) {
+            List<Map.Entry<GroupKey, List<SeriesKey>>> groups =
+                    first.remove(measurement).entrySet().stream().skip(start).toList();
+            if (!picked.add(measurement, groups)) {
+                return false;
             }
         }
-        for (GroupKey values : measurements.keySet()) {
-            bytes += values.bytes().length + Each.sum(tags, String::length);
-        }
-        if (measurements.size() * (1L + tags.size()) > TERMS_MAX || bytes > TEXT_BYTES_MAX) {
-            return Optional.empty();
-        }
-        List<SeriesPredicate> picked = new ArrayList<>();
-        measurements.forEach((values, names) -> picked.add(membersOf(values, names)));
-        // In a list of their own, which a node looks up once for all its shards.
-        picked.add(new SeriesPredicate.Any(keys));
-        return Optional.of(new SeriesPredicate.Any(picked));
-    }
-
-    private static SeriesPredicate membersOf(GroupKey values, List<SeriesPredicate> measurements) {
-        List<SeriesPredicate> parts = new ArrayList<>();
-        parts.add(
-                measurements.size() == 1
-                        ? measurements.get(0)
-                        : new SeriesPredicate.Any(measurements));
-        values.tagMap().forEach((tag, value) -> parts.add(new SeriesPredicate.TagIs(tag, value)));
-        return new SeriesPredicate.All(parts);
+        return true;
     }
 }

@@ -37,7 +37,7 @@ record ValueSlice(TagValuePages.Source source, String tag, long start, long end)
                 picked.add(new SeriesPredicate.TagIs(tag, value));
                 bytes += tag.length() + value.length();
             }
-            if (bytes > SlicePicker.TEXT_BYTES_MAX || !TagValuePages.isPlain(value)) {
+            if (bytes > PickedSeries.TEXT_BYTES_MAX || !TagValuePages.isPlain(value)) {
                 return Optional.empty();
             }
         }

@@ -394,22 +394,17 @@ final class CallSelect extends SelectRun {
     public Optional<Iterator<SeriesBlock>> blocks() {
         Aggregation what = whatIsAsked();
         boolean possible =
-                reads.size() == 1
-                        && !begun()
-                        && reads.get(0).rereadable()
+                !begun()
+                        && Iterables.all(reads, MeasurementRead::rereadable)
                         && what.portable()
                         && TotalBlocks.canShow(bound, what);
         if (!possible) {
-            return reads.size() == 1
-                    ? numeric.get().map(any -> computedBlocks(reads.get(0).measurement()))
-                    : Optional.empty();
+            return numeric.get().map(any -> computedBlocks());
         }
         Iterator<GroupKey> groups = groups();
         if (totals == null || totals.hasLongGroups()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new TotalBlocks(
-                        bound, totals, groups, blockOf(reads.get(0).measurement()), context));
+        return Optional.of(new TotalBlocks(bound, totals, groups, blockBuilder(), context));
     }
 }

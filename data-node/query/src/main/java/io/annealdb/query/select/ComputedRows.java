@@ -49,8 +49,8 @@ final class ComputedRows implements StoredRows {
         }
     }
 
-    /** With the group's tags alone. */
-    SeriesKey series() {
+    @Override
+    public SeriesKey series() {
         return series;
     }
 

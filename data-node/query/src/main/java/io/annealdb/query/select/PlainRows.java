@@ -1,10 +1,12 @@
 package io.annealdb.query.select;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRows;
 import io.annealdb.query.StoredRun;
+import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
 import java.util.Arrays;
@@ -16,8 +18,7 @@ final class PlainRows implements StoredRows {
 
     private static final int VALUE_BYTES = 16;
 
-    private final long rowBytes; // beside its strings
-    private final boolean hasTexts;
+    private final GroupKey group;
     private final StoredColumns columns;
     private final RawRows rows;
     private final OrderedRows merged;
@@ -25,12 +26,16 @@ final class PlainRows implements StoredRows {
     /**
      * @param rows of the series merged
      */
-    PlainRows(StoredColumns columns, RawRows rows, OrderedRows merged) {
-        this.rowBytes = (long) VALUE_BYTES * columns.tags().length;
-        this.hasTexts = Arrays.asList(columns.types()).contains(FieldType.STRING);
+    PlainRows(GroupKey group, StoredColumns columns, RawRows rows, OrderedRows merged) {
+        this.group = group;
         this.columns = columns;
         this.rows = rows;
         this.merged = merged;
+    }
+
+    @Override
+    public SeriesKey series() {
+        return group.series();
     }
 
     @Override
@@ -45,13 +50,18 @@ final class PlainRows implements StoredRows {
 
     @Override
     public RowBlock nextBlock(int rowsMax) {
-        return nextBlock(rowsMax, BLOCK_BYTES);
+        return block(columns, rows, merged, rowsMax, BLOCK_BYTES);
     }
 
     /**
+     * The next rows.
+     *
      * @param bytesMax it ends with the row that makes it so large as text
      */
-    RowBlock nextBlock(int rowsMax, long bytesMax) {
+    static RowBlock block(
+            StoredColumns columns, RawRows rows, OrderedRows merged, int rowsMax, long bytesMax) {
+        long rowBytes = (long) VALUE_BYTES * columns.tags().length; // beside its strings
+        boolean hasTexts = Arrays.asList(columns.types()).contains(FieldType.STRING);
         int wanted = (int) Math.min(rowsMax, rows.left());
         StoredRun[] runs = new StoredRun[wanted];
         int[] at = new int[wanted];

@@ -81,9 +81,7 @@ abstract class SelectRun implements SelectResult {
      * @param shards in which the reads are, those of subqueries aside
      */
     protected final GroupChoice choose(List<MeasurementRead> reads, OpenShards shards) {
-        return limitsSeries()
-                ? GroupChoice.of(MeasurementRead.together(reads), asked, shards, context)
-                : GroupChoice.ALL;
+        return limitsSeries() ? GroupChoice.of(reads, asked, shards, context) : GroupChoice.ALL;
     }
 
     /** Whether the answer is being read series by series already. */
@@ -99,18 +97,14 @@ abstract class SelectRun implements SelectResult {
         return groups;
     }
 
-    /** For blocks of series that all have one measurement. */
-    protected final SeriesBlockBuilder blockOf(String measurement) {
+    protected final SeriesBlockBuilder blockBuilder() {
         return new SeriesBlockBuilder(
-                measurement,
-                SeriesGroups.sortedDimensions(asked),
-                columns,
-                asked.select().buckets().zone());
+                SeriesGroups.sortedDimensions(asked), columns, asked.select().buckets().zone());
     }
 
-    /** The first series of one measurement, as long as they are short {@link ComputedRows}. */
-    protected final Iterator<SeriesBlock> computedBlocks(String measurement) {
-        SeriesBlockBuilder block = blockOf(measurement);
+    /** The first series, as long as they are short {@link ComputedRows}. */
+    protected final Iterator<SeriesBlock> computedBlocks() {
+        SeriesBlockBuilder block = blockBuilder();
         return new AbstractIterator<>() {
             @Override
             protected SeriesBlock computeNext() {

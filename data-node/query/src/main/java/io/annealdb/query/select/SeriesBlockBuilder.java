@@ -12,10 +12,9 @@ final class SeriesBlockBuilder {
     /** A block ends with the series in which it becomes so long. */
     private static final int ROWS_MIN = 512;
 
-    /** Or has so many values. */
+    /** Or has so many values and tags. */
     private static final int VALUES_MIN = 32_768;
 
-    private final String name;
     private final List<String> tags;
     private final List<String> columns;
     private final ZoneId zone;
@@ -27,12 +26,10 @@ final class SeriesBlockBuilder {
     private int series;
 
     /**
-     * @param name of all series
      * @param tags by which they are grouped, sorted
      * @param columns names, the time first
      */
-    SeriesBlockBuilder(String name, List<String> tags, List<String> columns, ZoneId zone) {
-        this.name = name;
+    SeriesBlockBuilder(List<String> tags, List<String> columns, ZoneId zone) {
         this.tags = tags;
         this.columns = columns;
         this.zone = zone;
@@ -48,7 +45,8 @@ final class SeriesBlockBuilder {
     }
 
     boolean isFull() {
-        return rows >= ROWS_MIN || (long) rows * columns.size() >= VALUES_MIN;
+        long values = (long) rows * columns.size() + (long) series * tags.size();
+        return rows >= ROWS_MIN || values >= VALUES_MIN;
     }
 
     /** Adds a series of one run. */
@@ -78,7 +76,6 @@ final class SeriesBlockBuilder {
     }
 
     SeriesBlock build() {
-        return new SeriesBlock(
-                name, tags, columns, zone, new RowBlock(rows, runs, places), series, ends);
+        return new SeriesBlock(tags, columns, zone, new RowBlock(rows, runs, places), series, ends);
     }
 }

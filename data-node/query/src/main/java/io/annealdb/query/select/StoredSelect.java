@@ -82,8 +82,8 @@ final class StoredSelect extends SelectRun {
         return rowsMax < Long.MAX_VALUE && bound.dimensions().isEmpty() && !limitsSeries();
     }
 
-    private List<MeasurementRead> together() {
-        List<MeasurementRead> together = MeasurementRead.together(reads);
+    private List<MeasurementRead> together(GroupChoice choice) {
+        List<MeasurementRead> together = MeasurementRead.together(choice.narrowed(reads));
         if (reads.size() < 2 || !limitsMeasurements()) {
             return together;
         }
@@ -103,7 +103,7 @@ final class StoredSelect extends SelectRun {
         if (limitsSeries()) {
             return;
         }
-        List<MeasurementRead> first = together();
+        List<MeasurementRead> first = together(GroupChoice.ALL);
         if (inBatches || areInBatches(first)) {
             first = Each.map(first, read -> TimeBatches.first(read, bound.select().ascending()));
         }
@@ -121,7 +121,7 @@ final class StoredSelect extends SelectRun {
         if (choice.listed().isPresent()) {
             together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
         } else {
-            together = choice.narrowed(together());
+            together = together(choice);
             if (areInBatches(together)) {
                 return stored.beginInBatches(together, plain, shards);
             }
@@ -137,9 +137,11 @@ final class StoredSelect extends SelectRun {
                         ? TimeBatches.of(
                                 reads.get(0), bound.select().ascending(), this::batch, ofGroup)
                         : stored.rows(group, ofGroup);
-        return numeric == null
-                ? rows(merged)
-                : new ComputedRows(numeric, group, new RawRows(bound, merged));
+        RawRows rows = new RawRows(bound, merged);
+        if (numeric != null) {
+            return new ComputedRows(numeric, group, rows);
+        }
+        return plain == null ? rows : new PlainRows(group, plain, rows, merged);
     }
 
     private OrderedRows batch(MeasurementRead read, QueryContext ofBatch) {
@@ -149,21 +151,16 @@ final class StoredSelect extends SelectRun {
         return keys.hasNext() ? some.rows(keys.next(), ofBatch) : some.merged(List.of());
     }
 
-    private Iterator<Object[]> rows(OrderedRows merged) {
-        RawRows rows = new RawRows(bound, merged);
-        return plain == null ? rows : new PlainRows(plain, rows, merged);
-    }
-
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
-        if (reads.size() == 1 && numeric != null) {
-            return Optional.of(computedBlocks(reads.get(0).measurement()));
+        if (numeric != null) {
+            return Optional.of(computedBlocks());
         }
-        if (reads.size() != 1 || begun() || plain == null || bound.select().rowOffset() > 0) {
+        if (begun() || plain == null || bound.select().rowOffset() > 0) {
             return Optional.empty();
         }
         groups();
-        SeriesBlockBuilder block = blockOf(reads.get(0).measurement());
+        SeriesBlockBuilder block = blockBuilder();
         long atOnce = Math.min(ROWS_AT_ONCE_MAX, 1 + VALUES_AT_ONCE_MAX / bound.outputs().size());
         return stored.smallGroups(rowsMax <= atOnce ? Long.MAX_VALUE : atOnce)
                 .map(groups -> new HeadBlocks(groups, this::merged, block, context));
@@ -171,7 +168,8 @@ final class StoredSelect extends SelectRun {
 
     private RowBlock merged(List<StoredRun> runs) {
         int rows = runs.stream().mapToInt(run -> run.times().length).sum();
-        return ((PlainRows) rows(stored.merged(runs))).nextBlock(rows, Long.MAX_VALUE);
+        OrderedRows merged = stored.merged(runs);
+        return PlainRows.block(plain, new RawRows(bound, merged), merged, rows, Long.MAX_VALUE);
     }
 
     /**

@@ -32,11 +32,13 @@ class GroupKeyTest {
     @Test
     void aKeyTravelsAsItsTexts() {
         Random random = new Random(4);
+        ByteWriter scratch = new ByteWriter(16);
         for (int i = 0; i < 300; i++) {
             List<String> parts = List.of("m" + word(random), word(random), word(random));
             ByteWriter texts = new ByteWriter(16);
             parts.forEach(texts::writeText);
-            GroupKey key = GroupKey.read(new ByteReader(texts.array(), 0, texts.size()), TAGS);
+            ByteReader in = new ByteReader(texts.array(), 0, texts.size());
+            GroupKey key = GroupKey.read(in, TAGS, scratch);
             assertThat(key).isEqualTo(GroupKey.of(parts.get(0), TAGS, parts.subList(1, 3)));
             ByteWriter written = new ByteWriter(16);
             key.write(written);

@@ -104,7 +104,7 @@ public final class StatementExecutor implements Statements {
         this.accounts = new AccountStatements(atMeta, cluster, random);
         this.queries = new ClusterQueries(self, running, cluster, peers, health, helpers);
         this.deletions = new PointDeletions(deletes);
-        this.into = new SelectInto(points);
+        this.into = new SelectInto(points, helpers);
         this.settings = settings;
         this.running = running;
         this.monitor = monitor;

@@ -55,6 +55,10 @@ final class ShardMapper {
             }
             if (group.isEmpty() || !group.get().takes(time)) {
                 group = policy.groupAt(time);
+            } else if (shardOf[row - 1] != null
+                    && rows.seriesIndex(row) == rows.seriesIndex(row - 1)) {
+                shardOf[row] = shardOf[row - 1]; // spares hashing the key again
+                continue;
             }
             if (group.isEmpty()) {
                 missing.merge(Math.floorDiv(time, policy.groupDuration()), time, Math::min);

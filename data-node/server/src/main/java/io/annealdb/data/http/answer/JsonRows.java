@@ -34,6 +34,7 @@ final class JsonRows {
     private final TimeTexts seriesTimes;
     private StoredColumns tagsOf; // null before the first row
     private TagTexts tags;
+    private SeriesHead head; // null before the first block of a statement's series
 
     JsonRows(Epoch epoch) {
         this.time = new RowTime(epoch);
@@ -45,6 +46,11 @@ final class JsonRows {
         time.begin(shownIn);
         Arrays.fill(frames, null);
         Arrays.fill(framed, null);
+    }
+
+    /** Begins with the series of another statement. */
+    void beginSeries() {
+        head = null;
     }
 
     /** The rows joined by commas; good until the next call. */
@@ -65,7 +71,7 @@ final class JsonRows {
     TextBuffer write(SeriesBlock block) {
         seriesTimes.begin(block.zone());
         out.clear();
-        SeriesHead head = new SeriesHead(block);
+        head = head == null ? new SeriesHead(block) : head;
         RowBlock rows = block.rows();
         for (int series = 0, row = 0; series < block.size(); series++) {
             StoredRun run = null;

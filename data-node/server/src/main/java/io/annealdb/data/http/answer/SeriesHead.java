@@ -6,8 +6,8 @@ import io.annealdb.query.StoredRun;
 import java.util.Arrays;
 
 /**
- * What stands before the rows of a series as JSON. Within a block that is the same for all, but for
- * the values of the tags that they are grouped by. For one thread.
+ * What stands before the rows of a series as JSON. Within a statement that is the same for all, but
+ * for their names and the values of the tags that they are grouped by. For one thread.
  */
 final class SeriesHead {
     private final String[] names; // of the tags
@@ -18,8 +18,6 @@ final class SeriesHead {
         names = block.tags().toArray(String[]::new);
         before = new TextBuffer[names.length + 1];
         Arrays.setAll(before, i -> new TextBuffer(64));
-        before[0].putAscii("{\"name\":");
-        JsonText.quote(block.name(), before[0]);
         for (int tag = 0; tag < names.length; tag++) {
             before[tag].putAscii(tag == 0 ? ",\"tags\":{" : ",");
             JsonText.quote(names[tag], before[tag]);
@@ -51,6 +49,8 @@ final class SeriesHead {
      * @param values as {@link #tags} gives them
      */
     void write(TagTexts values, TextBuffer out) {
+        out.putAscii("{\"name\":");
+        values.quoteMeasurement(out);
         for (int tag = 0; tag < before.length; tag++) {
             out.put(before[tag].bytes(), 0, before[tag].size());
             if (tag < names.length) {

@@ -46,7 +46,7 @@ final class StoredText {
      * @param out is given whole series joined by commas, good until it returns
      */
     void write(Iterator<SeriesBlock> series, Consumer<TextBuffer> out) {
-        write(new Texts<>(series, writer -> {}, JsonRows::write), out);
+        write(new Texts<>(series, JsonRows::beginSeries, JsonRows::write), out);
     }
 
     private void write(Texts<?> blocks, Consumer<TextBuffer> out) {

@@ -9,7 +9,7 @@ import io.annealdb.points.TagFinder;
  */
 final class TagTexts {
     private final TagFinder finder;
-    private byte[] key;
+    private SeriesKey series;
     private String[] values; // where the key must be parsed; else null
 
     /**
@@ -21,7 +21,7 @@ final class TagTexts {
 
     /** Becomes those of a series. */
     TagTexts of(SeriesKey series) {
-        key = series.bytes();
+        this.series = series;
         values = finder.find(series) ? null : finder.values(series);
         return this;
     }
@@ -30,9 +30,17 @@ final class TagTexts {
         return values == null ? finder.begin(tag) == finder.end(tag) : values[tag].isEmpty();
     }
 
+    void quoteMeasurement(TextBuffer out) {
+        if (values == null) {
+            JsonText.quote(series.bytes(), 0, finder.measurementEnd(), out);
+        } else {
+            JsonText.quote(series.measurement(), out);
+        }
+    }
+
     void quote(int tag, TextBuffer out) {
         if (values == null) {
-            JsonText.quote(key, finder.begin(tag), finder.end(tag), out);
+            JsonText.quote(series.bytes(), finder.begin(tag), finder.end(tag), out);
         } else {
             JsonText.quote(values[tag], out);
         }

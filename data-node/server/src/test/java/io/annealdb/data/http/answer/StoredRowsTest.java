@@ -30,6 +30,7 @@ class StoredRowsTest {
     private static final double[] FLOATS = {
         1, -0.0, 0, -7, 58.25, 1e21, 1e-7, 9_007_199_254_740_993.0, Double.NaN
     };
+    private static final String[] NAMES = {"m", "n\"<é", "a, b"};
     private static final String[] TEXTS = {"plain", "q\"<\u2028é", ""};
 
     private static StoredRun run(int series, String host, long from) {
@@ -56,7 +57,9 @@ class StoredRowsTest {
         String[] tags = {null, null, "host", null, null, null, "zone"};
         return new StoredRun(
                 series,
-                SeriesKey.of("m", host == null ? Map.of() : Map.of("host", host)),
+                SeriesKey.of(
+                        NAMES[series % NAMES.length],
+                        host == null ? Map.of() : Map.of("host", host)),
                 new StoredColumns(tags, null, new int[] {0, 1, 2, 3, -1}, types),
                 times,
                 bits,
@@ -76,6 +79,11 @@ class StoredRowsTest {
         @Override
         public boolean hasNext() {
             return next < runs.size() * FLOATS.length;
+        }
+
+        @Override
+        public SeriesKey series() {
+            return runs.get(0).series();
         }
 
         @Override
@@ -171,7 +179,12 @@ class StoredRowsTest {
                                     for (StoredRun run : runs) {
                                         Map<String, String> values = new TreeMap<>();
                                         tags.forEach(tag -> values.put(tag, run.series().tag(tag)));
-                                        json.beginSeries("m", values, COLUMNS, true, TOKYO);
+                                        json.beginSeries(
+                                                run.series().measurement(),
+                                                values,
+                                                COLUMNS,
+                                                true,
+                                                TOKYO);
                                         json.rows(new Rows(List.of(run)), Long.MAX_VALUE);
                                         json.endSeries(false);
                                     }
@@ -201,7 +214,7 @@ class StoredRowsTest {
             ends[i / rows] = i + 1;
         }
         return new SeriesBlock(
-                "m", tags, COLUMNS, TOKYO, new RowBlock(of.length, of, places), ends.length, ends);
+                tags, COLUMNS, TOKYO, new RowBlock(of.length, of, places), ends.length, ends);
     }
 
     private static void assertBlocksLikeRows(List<StoredRun> runs, int... rowsAtOnce) {

@@ -28,4 +28,25 @@ public record StoredRun(
     public int width() {
         return bits.length / times.length;
     }
+
+    /** Of the strings of all rows; one that repeats counts each time. */
+    public long textBytes() {
+        long bytes = 0;
+        for (int row = 0; texts != null && row < times.length; row++) {
+            bytes += textBytes(row);
+        }
+        return bytes;
+    }
+
+    /** Of the strings of one row. */
+    public long textBytes(int row) {
+        long bytes = 0;
+        for (int field = 0; texts != null && field < texts.length; field++) {
+            int at = row * texts.length + field;
+            if (texts[field] != null && (present == null || present[at])) {
+                bytes += texts[field][(int) bits[at]].length;
+            }
+        }
+        return bytes;
+    }
 }

@@ -27,13 +27,13 @@ final class PickedSeries {
     /** Each is a request to each node. */
     static final int PREDICATES_MAX = 64;
 
-    /** What a predicate takes of the heap for a byte of its text, about. */
-    private static final int HEAP_PER_BYTE = 2;
+    /** What a group takes of the heap beside its text, about. */
+    private static final int GROUP_BYTES = 80;
 
     private final List<String> tags;
-    private final long predicatesMax;
     private final Map<String, SeriesPredicate> byMeasurement = new HashMap<>();
     private int predicates;
+    private long heapLeft;
 
     // Of the predicate that is not complete yet.
     private final List<String> measurements = new ArrayList<>();
@@ -45,12 +45,11 @@ final class PickedSeries {
 
     /**
      * @param tags that series are grouped by, sorted
-     * @param heapBytes for the predicates after the first
+     * @param heapBytes for all predicates; the first is allowed in any case
      */
     PickedSeries(List<String> tags, long heapBytes) {
         this.tags = tags;
-        this.predicatesMax =
-                Math.min(PREDICATES_MAX, 1 + heapBytes / (HEAP_PER_BYTE * (long) TEXT_BYTES_MAX));
+        this.heapLeft = heapBytes;
     }
 
     /**
@@ -71,11 +70,16 @@ final class PickedSeries {
         }
         if (!fits(measurement, single, several)) {
             complete();
-            if (predicates == predicatesMax || !fits(measurement, single, several)) {
+            if (predicates == PREDICATES_MAX || !fits(measurement, single, several)) {
                 return false;
             }
         }
-        bytes += bytesOf(measurement, single, several);
+        long added = bytesOf(measurement, single, several);
+        heapLeft -= added + (long) GROUP_BYTES * groups.size();
+        if (heapLeft < 0 && predicates > 0) {
+            return false;
+        }
+        bytes += added;
         measurements.add(measurement);
         single.forEach(series -> keys.add(new SeriesPredicate.SeriesIs(series)));
         for (GroupKey values : several) {

@@ -392,6 +392,9 @@ final class CallSelect extends SelectRun {
 
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
+        if (reads.isEmpty()) {
+            return Optional.empty();
+        }
         Aggregation what = whatIsAsked();
         boolean possible =
                 !begun()

@@ -1,6 +1,5 @@
 package io.annealdb.query.select;
 
-import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredColumns;
@@ -9,7 +8,6 @@ import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.SeriesCursor;
-import java.util.Arrays;
 
 /** The rows of one group where each column of the answer is a field or a tag as it is stored. */
 final class PlainRows implements StoredRows {
@@ -61,7 +59,6 @@ final class PlainRows implements StoredRows {
     static RowBlock block(
             StoredColumns columns, RawRows rows, OrderedRows merged, int rowsMax, long bytesMax) {
         long rowBytes = (long) VALUE_BYTES * columns.tags().length; // beside its strings
-        boolean hasTexts = Arrays.asList(columns.types()).contains(FieldType.STRING);
         int wanted = (int) Math.min(rowsMax, rows.left());
         StoredRun[] runs = new StoredRun[wanted];
         int[] at = new int[wanted];
@@ -73,24 +70,12 @@ final class PlainRows implements StoredRows {
             for (int end = row + merged.consecutive(wanted - size);
                     row < end && bytes < bytesMax;
                     row++) {
-                bytes += hasTexts ? rowBytes + textBytes(run, row) : rowBytes;
+                bytes += rowBytes + run.textBytes(row);
                 runs[size] = run;
                 at[size++] = row;
             }
             rows.pass(row - head.row());
         }
         return new RowBlock(size, runs, at);
-    }
-
-    private static long textBytes(StoredRun run, int row) {
-        byte[][][] texts = run.texts();
-        long bytes = 0;
-        for (int field = 0; texts != null && field < texts.length; field++) {
-            int at = row * texts.length + field;
-            if (texts[field] != null && (run.present() == null || run.present()[at])) {
-                bytes += texts[field][(int) run.bits()[at]].length;
-            }
-        }
-        return bytes;
     }
 }

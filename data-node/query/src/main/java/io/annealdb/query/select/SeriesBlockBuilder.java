@@ -15,6 +15,9 @@ final class SeriesBlockBuilder {
     /** Or has so many values and tags. */
     private static final int VALUES_MIN = 32_768;
 
+    /** Or so many bytes of strings; no series of a block has more. */
+    static final long TEXT_BYTES_MAX = 512 << 10;
+
     private final List<String> tags;
     private final List<String> columns;
     private final ZoneId zone;
@@ -24,6 +27,7 @@ final class SeriesBlockBuilder {
     private int rows;
     private int[] ends;
     private int series;
+    private long textBytes;
 
     /**
      * @param tags by which they are grouped, sorted
@@ -42,16 +46,18 @@ final class SeriesBlockBuilder {
         rows = 0;
         ends = new int[ROWS_MIN];
         series = 0;
+        textBytes = 0;
     }
 
     boolean isFull() {
         long values = (long) rows * columns.size() + (long) series * tags.size();
-        return rows >= ROWS_MIN || values >= VALUES_MIN;
+        return rows >= ROWS_MIN || values >= VALUES_MIN || textBytes >= TEXT_BYTES_MAX;
     }
 
     /** Adds a series of one run. */
     void add(StoredRun run) {
         reserve(run.times().length);
+        textBytes += run.textBytes();
         for (int row = 0; row < run.times().length; row++) {
             runs[rows] = run;
             places[rows++] = row;
@@ -62,6 +68,9 @@ final class SeriesBlockBuilder {
     /** Adds a series of several runs. */
     void add(RowBlock merged) {
         reserve(merged.size());
+        for (int row = 0; row < merged.size(); row++) {
+            textBytes += merged.runs()[row].textBytes(merged.places()[row]);
+        }
         System.arraycopy(merged.runs(), 0, runs, rows, merged.size());
         System.arraycopy(merged.places(), 0, places, rows, merged.size());
         rows += merged.size();

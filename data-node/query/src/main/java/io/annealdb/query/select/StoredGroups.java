@@ -4,6 +4,7 @@ import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.StoredColumns;
@@ -153,7 +154,8 @@ final class StoredGroups {
 
     /**
      * The runs of each group, which it takes from those that {@link #begin} returned, up to the
-     * first that has more rows than so many. Empty unless all groups come out of one scan.
+     * first that has more rows than so many, or long strings. Empty unless all groups come out of
+     * one scan.
      */
     Optional<Iterator<List<StoredRun>>> smallGroups(long rowsOfGroupMax) {
         if (heads == null) {
@@ -167,11 +169,16 @@ final class StoredGroups {
                             return endOfData();
                         }
                         keys.peek();
-                        Optional<List<StoredRun>> runs = heads.runs(rowsOfGroupMax);
+                        Optional<List<StoredRun>> runs =
+                                heads.runs(rowsOfGroupMax).filter(StoredGroups::haveShortTexts);
                         runs.ifPresent(taken -> keys.next());
                         return runs.orElseGet(this::endOfData);
                     }
                 });
+    }
+
+    private static boolean haveShortTexts(List<StoredRun> runs) {
+        return Each.sum(runs, StoredRun::textBytes) <= SeriesBlockBuilder.TEXT_BYTES_MAX;
     }
 
     /** The rows of the group that was given last. */

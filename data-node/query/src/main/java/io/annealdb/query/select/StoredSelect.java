@@ -153,6 +153,9 @@ final class StoredSelect extends SelectRun {
 
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
+        if (reads.isEmpty()) {
+            return Optional.empty();
+        }
         if (numeric != null) {
             return Optional.of(computedBlocks());
         }

@@ -71,6 +71,7 @@ final class TotalBlocks implements Iterator<SeriesBlock> {
         boolean known =
                 !showsEmpty(select)
                         || select.lowerBound()
+                                && select.minTime() <= select.maxTime()
                                 && select.buckets().zone().equals(ZoneOffset.UTC)
                                 && FilledPoints.count(
                                                 select.bucket(select.minTime()),

@@ -1,0 +1,111 @@
+package io.annealdb.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Downsampling, copies and other statements with {@code GROUP BY *}, on three processes. Each is
+ * run three times, just after the load; printed are its time and the CPU of all data nodes.
+ */
+@Tag("bench")
+class ManyGroupsBenchIT {
+    private static final int NODES = 3;
+    private static final int RUNS = 3;
+    private static final int BATCH_LINES = 10_000;
+    private static final int METRICS = 2_000;
+    private static final int PODS = 500;
+    private static final int HOSTS = 1_000;
+    private static final int TWO_HOURS = 7_200;
+    private static final int STEPS_A_YEAR = 52 * 7 * 12;
+
+    @TempDir Path dir;
+
+    @Test
+    void aMillionSeriesOfTwoThousandMetrics() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.query(1, "", "CREATE DATABASE out");
+            for (int minute = 0; minute < RUNS; minute++) {
+                int seconds = 60 * minute;
+                write(cluster, METRICS * PODS, series -> sample(series, seconds));
+            }
+            measure(
+                    cluster,
+                    run ->
+                            ("SELECT mean(*) INTO out..:MEASUREMENT FROM /.*/ WHERE time >= %dm"
+                                            + " AND time < %dm GROUP BY time(1m), *")
+                                    .formatted(run, run + 1));
+            measure(cluster, run -> "SELECT last(value) FROM /^metric_1/ GROUP BY *");
+            measure(cluster, run -> "SELECT last(value) FROM /.*/ GROUP BY * SLIMIT 10");
+        }
+    }
+
+    @Test
+    void aYearOfAThousandHosts() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "2")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            write(cluster, HOSTS * STEPS_A_YEAR, row -> cpu(row % HOSTS, row / HOSTS));
+            for (int run = 0; run < RUNS; run++) {
+                cluster.query(1, "", "CREATE DATABASE out" + run);
+            }
+            measure(cluster, "SELECT * INTO out%d..copy FROM cpu GROUP BY *"::formatted);
+            measure(
+                    cluster,
+                    "SELECT mean(*) INTO out%d..days FROM cpu WHERE time >= 0s AND time < 52w GROUP BY time(1d), *"
+                            ::formatted);
+        }
+    }
+
+    private static String sample(int series, int seconds) {
+        int pod = series / METRICS;
+        return "metric_%d,instance=10.0.%d.%d:9100,namespace=ns-%d,pod=pod-%08x value=%d.5 %d000000000"
+                .formatted(
+                        series % METRICS,
+                        pod / 250,
+                        pod % 250,
+                        pod % 37,
+                        pod * 0x9E3779B1,
+                        (series + seconds) % 1_000,
+                        seconds);
+    }
+
+    private static String cpu(int host, int step) {
+        return "cpu,host=h%d,region=r%d a=%d.5,b=%di,c=%d %d000000000"
+                .formatted(
+                        host,
+                        host % 9,
+                        (host + 7 * step) % 100,
+                        host * step,
+                        step % 5,
+                        step * TWO_HOURS);
+    }
+
+    private static void write(DevCluster cluster, int lines, IntFunction<String> line) {
+        Iterable<String> all = () -> IntStream.range(0, lines).mapToObj(line).iterator();
+        for (List<String> batch : Iterables.partition(all, BATCH_LINES)) {
+            cluster.mustWrite(1, "d", "all", String.join("\n", batch));
+        }
+    }
+
+    private static void measure(DevCluster cluster, IntFunction<String> statement)
+            throws IOException {
+        List<String> runs = new ArrayList<>();
+        for (int run = 0; run < RUNS; run++) {
+            QueryTally tally = new QueryTally(cluster, NODES);
+            String answer = tally.ask(List.of(statement.apply(run))).get(0);
+            assertThat(answer.contains("values") && !answer.contains("error")).isTrue();
+            runs.add("%.1f s, %.1f CPU-s".formatted(tally.median() / 1e3, tally.cpuMillis() / 1e3));
+        }
+        System.out.printf("%s%n    %s%n", statement.apply(0), String.join("; ", runs));
+    }
+}

@@ -37,13 +37,10 @@ final class Answer {
     }
 
     static String of(FakeCluster cluster, String statement, QueryContext context) {
-        try (QueryResult result = begin(cluster, statement, context)) {
-            StringBuilder out = new StringBuilder();
-            while (result.hasNext()) {
-                append(result.next(), out);
-            }
-            assertBlocksAgree(cluster, statement, context, out.toString());
-            return out.toString().stripTrailing();
+        try {
+            String oneByOne = once(cluster, statement, context);
+            assertBlocksAgree(cluster, statement, context, oneByOne);
+            return oneByOne;
         } catch (QueryException | ParseException e) {
             return "! " + e.getMessage();
         }
@@ -83,7 +80,7 @@ final class Answer {
                 StringBuilder out = new StringBuilder();
                 blocks.get().forEachRemaining(block -> append(block, out));
                 result.forEachRemaining(series -> append(series, out));
-                assertThat(out.toString()).as(statement).isEqualTo(oneByOne);
+                assertThat(out.toString().stripTrailing()).as(statement).isEqualTo(oneByOne);
             }
         }
     }

@@ -28,6 +28,12 @@ public interface ClusterView {
         return false;
     }
 
+    /**
+     * For a statement that needs meta: waits for its leader in the first seconds of a node that has
+     * started without it, since both often start together.
+     */
+    default void awaitStartOfMeta() {}
+
     /** Whether a living node keeps acknowledged points that have no shard yet, as meta says. */
     default boolean hasUnassignedPoints() {
         return false;

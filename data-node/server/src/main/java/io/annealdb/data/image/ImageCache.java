@@ -54,6 +54,9 @@ public final class ImageCache implements ClusterView, Closeable {
     /** How long the watch may take before meta is asked for an image that a peer spoke of. */
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
+    /** Longer than meta takes to start and elect, where it starts with this node. */
+    private static final Duration START_OF_META = Duration.ofSeconds(8);
+
     private static final Duration WRITE_AGAIN = Duration.ofSeconds(10);
 
     /** Among the nodes that hints wait for: points that have no shard group yet. */
@@ -72,6 +75,7 @@ public final class ImageCache implements ClusterView, Closeable {
 
     private final SharedQuestion newest;
     private final FailingCalls ensuring = new FailingCalls(last -> last);
+    private final MetaStart metaStart = new MetaStart(START_OF_META);
     private volatile ClusterImage image;
     private volatile boolean metaAway;
     private volatile Set<NodeId> livingByMeta = Set.of();
@@ -305,6 +309,9 @@ public final class ImageCache implements ClusterView, Closeable {
     /** Takes meta's answer to a heartbeat; empty if there was none. */
     public void afterHeartbeat(Optional<HeartbeatReply> reply) {
         metaAway = reply.map(HeartbeatReply::getLeaderless).orElse(true);
+        if (!metaAway) {
+            metaStart.leaderAnswered();
+        }
         List<NodeLivenessProto> living =
                 reply.stream()
                         .flatMap(answer -> answer.getNodesList().stream())
@@ -325,6 +332,16 @@ public final class ImageCache implements ClusterView, Closeable {
                 .filter(node -> node != UNASSIGNED)
                 .map(NodeId::new)
                 .collect(Collectors.toSet());
+    }
+
+    /** Notes that this node has started from its last image, while meta had no leader. */
+    public void startedWithoutMeta() {
+        metaStart.expect();
+    }
+
+    @Override
+    public void awaitStartOfMeta() {
+        metaStart.await();
     }
 
     @Override

@@ -86,6 +86,9 @@ final class Joining {
             around.sleeper().sleep(AGAIN_AFTER);
             joined = registration.tryJoin();
         }
+        if (!joined.get().countedByMeta()) {
+            images.startedWithoutMeta();
+        }
         boolean asksMeta = joined.get().countedByMeta() || !around.hybrid().resumed();
         long promised = asksMeta ? resumeAboveOwnPromise(around, joined.get()) : 0;
         boolean outdated = around.hybrid().resumedBelow(promised);

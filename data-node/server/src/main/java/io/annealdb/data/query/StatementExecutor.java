@@ -259,6 +259,7 @@ public final class StatementExecutor implements Statements {
             return QueryResult.of(List.of());
         }
         if (statement instanceof DeletingStatement removal) {
+            cluster.awaitStartOfMeta();
             deletions.execute(
                     removal, new DeleteCheck(sources, catalog, context), readings, context);
             return QueryResult.of(List.of());

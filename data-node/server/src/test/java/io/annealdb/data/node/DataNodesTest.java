@@ -1,5 +1,8 @@
 package io.annealdb.data.node;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.concurrent.FutureTask;
 import static io.annealdb.data.node.RealCluster.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -267,6 +270,23 @@ class DataNodesTest {
         cluster.meta.open();
         await().atMost(PATIENCE).until(() -> hintBytes(1) == 0);
         assertThat(cluster.values(2)).hasSize(3).isEqualTo(cluster.values(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE DATABASE db", "CREATE DATABASE other", "DROP MEASUREMENT m"})
+    void aChangeWaitsForAMetaThatStartsJustAfterTheNode(String change) throws Exception {
+        cluster.start(1).createDatabase("db");
+        long version = cluster.parts(1).images().linearizable().version();
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> versionOnDisk(1) >= version);
+        cluster.stop(1);
+        cluster.meta.cutOff();
+        cluster.start(1);
+        FutureTask<String> answer = new FutureTask<>(() -> cluster.query(1, change));
+        new Thread(answer).start();
+        await().atMost(PATIENCE)
+                .until(() -> answer.isDone() || cluster.query(1, "SHOW QUERIES").contains(change));
+        cluster.meta.open();
+        assertThat(answer.get()).contains("results").doesNotContain("error");
     }
 
     @Test

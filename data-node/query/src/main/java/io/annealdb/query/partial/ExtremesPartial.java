@@ -1,10 +1,8 @@
 package io.annealdb.query.partial;
 
 import com.google.common.collect.AbstractIterator;
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -13,139 +11,135 @@ import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.plan.CallSpec.Aggregate;
-import java.util.ArrayList;
+import io.annealdb.query.plan.ColumnRef;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.stream.Stream;
 
 /**
  * The points that top() or bottom() picks, the earlier of equal ones. With tags, at most one point
  * of each combination of their values; of equal points then that of the first combination.
  */
-final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
-    /**
-     * @param series null unless keys break ties
-     * @param place which of equal points came first; given when it is taken
-     * @param tags the values of the call's tags
-     */
-    record Point(
-            Object value,
-            double number,
-            long time,
-            SeriesKey series,
-            long place,
-            Object[] beside,
-            List<String> tags)
-            implements Candidate {
-        long heapBytes() {
-            return POINT_BYTES
-                    + Values.heapBytes(value)
-                    + Values.heapBytes(beside)
-                    + (series == null ? 0 : series.heapBytes());
-        }
-    }
+final class ExtremesPartial extends PickingPartial<RankedPoint> {
 
-    /** A point, and its place in a queue. */
-    private static final int POINT_BYTES = 64;
-
-    /** A queue, and its entry in a map by tags. */
-    private static final int QUEUE_BYTES = 250;
-
-    private static final Comparator<Iterable<String>> BY_TAGS =
-            Comparators.lexicographical(Comparator.<String>naturalOrder());
-
-    /** Combinations of tags beyond those of the result that are not worth a pruning. */
-    private static final int SPARE_QUEUES = 4;
+    private static final String[] NO_TAGS = {};
 
     private final boolean top;
-    private final int count;
-    private final Aggregate call;
+    private final boolean floats;
+    private final int wanted;
+    private final List<ColumnRef> per;
     private final PickedRow beside;
-    private final Comparator<Point> byValueAndTime;
-    private final Comparator<Point> better;
-    private final Comparator<Point> worstFirst;
-    private final List<Map<List<String>, Queue<Point>>> picked = new ArrayList<>();
-
-    private long places;
+    private final boolean besideTags;
+    private Ranking[] rankings = new Ranking[8]; // by slot; null where it has no points
     private long valueBytes;
 
-    /** The series of the last run, which mostly has many buckets, and its values of the tags. */
-    private SeriesKey lastSeries;
+    /** The series of the last run, which mostly has many buckets, and what its points share. */
+    private SeriesKey series;
 
-    private List<String> lastTags = List.of();
+    private String[] tags = NO_TAGS;
+    private Object[] shown; // null until a point has needed them, and where fields are shown
 
     ExtremesPartial(Aggregate call, PickedRow beside) {
         super((int) call.parameter());
-        this.call = call;
         this.top = call.function().equals("top");
-        this.count = call.per().isEmpty() ? (int) call.parameter() : 1;
+        this.floats = call.argument().type() == FieldType.FLOAT;
+        this.wanted = (int) call.parameter();
+        this.per = call.per();
         this.beside = beside;
-        Comparator<Point> byValue =
-                (a, b) ->
-                        a.value() instanceof Long x && b.value() instanceof Long y
-                                ? Long.compare(x, y)
-                                : compare(a.number(), b.number());
-        this.byValueAndTime = (top ? byValue.reversed() : byValue).thenComparingLong(Point::time);
-        this.better =
-                beside.breaksTiesByKey()
-                        ? byValueAndTime.thenComparing(Point::series)
-                        : byValueAndTime;
-        this.worstFirst = better.thenComparingLong(Point::place).reversed();
+        this.besideTags = beside.ofTags();
+    }
+
+    /** The two zeros are equal, and what is not a number is the greatest. */
+    private long rank(long bits) {
+        long plain = floats ? Double.doubleToLongBits(Double.longBitsToDouble(bits) + 0.0) : bits;
+        return top ? ~Values.ordered(floats, plain) : Values.ordered(floats, plain);
     }
 
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
         Column column = run.columns()[columnIndex];
         int best = bestRow(column, run.times(), from, to);
-        Point floor = floor(slot);
-        if (best < 0 || floor != null && !mayBeat(column.bits()[best], run.times()[best], floor)) {
+        if (best < 0
+                || !mayPick(slot, rank(column.bits()[best]), run.times()[best], run.series())) {
             return;
         }
-        List<String> tags = tagsOf(run.series());
-        Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
-        if (here.size() == count
-                && !mayBeat(column.bits()[best], run.times()[best], here.element())) {
+        if (wanted == 1 || !per.isEmpty()) {
+            add(slot, point(run, column, best));
             return;
         }
-        SeriesKey series = beside.breaksTiesByKey() ? run.series() : null;
-        int end = count == 1 ? best + 1 : to;
-        for (int row = count == 1 ? best : from; row < end; row++) {
-            Point worst = here.size() < count ? floor : here.element();
-            if (column.has(row)
-                    && (worst == null || mayBeat(column.bits()[row], run.times()[row], worst))) {
-                Object value = Values.of(column, row);
-                double number = ((Number) value).doubleValue();
-                take(
-                        here,
-                        new Point(value, number, run.times()[row], series, 0, null, tags),
-                        run,
-                        row);
+        // The best rows of a counter are its last. Only a subquery has a time twice in a series.
+        int step = best - from > to - best && !beside.ofSubquery() ? -1 : 1;
+        for (int row = step > 0 ? from : to - 1; row >= from && row < to; row += step) {
+            if (column.has(row) && !excludes(slot, rank(column.bits()[row]), run.times()[row])) {
+                add(slot, point(run, column, row));
             }
         }
-        prune(slot);
+    }
+
+    /** The first of those that no other row beats; negative if none has a value. */
+    private int bestRow(Column column, long[] times, int from, int to) {
+        int best = -1;
+        long bestRank = 0;
+        for (int row = from; row < to; row++) {
+            if (column.has(row)) {
+                long rank = rank(column.bits()[row]);
+                if (best < 0 || (rank == bestRank ? times[row] < times[best] : rank < bestRank)) {
+                    best = row;
+                    bestRank = rank;
+                }
+            }
+        }
+        return best;
+    }
+
+    /** False for most rows, which so cost no object. */
+    private boolean mayPick(int slot, long rank, long time, SeriesKey of) {
+        if (excludes(slot, rank, time)) {
+            return false;
+        }
+        enter(of);
+        return ranking(slot) == null || !ranking(slot).hasBetter(rank, time, tags);
+    }
+
+    private boolean excludes(int slot, long rank, long time) {
+        RankedPoint floor = floor(slot);
+        return floor != null && floor.beats(rank, time)
+                || ranking(slot) != null && ranking(slot).excludes(rank, time);
+    }
+
+    private void enter(SeriesKey next) {
+        if (next != series) {
+            series = next;
+            shown = null;
+            tags = per.isEmpty() ? NO_TAGS : new String[per.size()];
+            for (int i = 0; i < tags.length; i++) {
+                tags[i] = next.tag(per.get(i).name());
+            }
+        }
+    }
+
+    /** Of the series that was entered. */
+    private RankedPoint point(SeriesColumns run, Column column, int row) {
+        if (shown == null || !besideTags) {
+            shown = beside.at(run, row);
+        }
+        return new RankedPoint(
+                rank(column.bits()[row]),
+                run.times()[row],
+                (Number) Values.of(column, row),
+                beside.breaksTiesByKey() ? series : null,
+                shown,
+                tags);
     }
 
     /** A run is accepted if it cannot change the result. */
     @Override
     public boolean accepts(
             int slot, SeriesSummary run, SeriesSummary.Column column, boolean ownTime) {
-        if (column.type() != FieldType.FLOAT && column.type() != FieldType.INTEGER) {
-            return false;
-        }
-        long extreme = top ? column.max() : column.min();
-        Point floor = floor(slot);
-        if (floor != null && !mayBeat(extreme, run.minTime(), floor)) {
-            return true;
-        }
-        Queue<Point> here = at(slot).get(tagsOf(run.series()));
-        return here != null
-                && here.size() >= count
-                && !mayBeat(extreme, run.minTime(), here.element());
+        return (column.type() == FieldType.FLOAT || column.type() == FieldType.INTEGER)
+                && !mayPick(
+                        slot, rank(top ? column.max() : column.min()), run.minTime(), run.series());
     }
 
     @Override
@@ -153,78 +147,20 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
         // None of its points is picked.
     }
 
-    private List<String> tagsOf(SeriesKey series) {
-        if (series != lastSeries && !call.per().isEmpty()) {
-            lastSeries = series;
-            lastTags = Each.map(call.per(), tag -> series.tag(tag.name()));
+    private Ranking ranking(int slot) {
+        return slot < rankings.length ? rankings[slot] : null;
+    }
+
+    private void add(int slot, RankedPoint point) {
+        if (slot >= rankings.length) {
+            rankings = Arrays.copyOf(rankings, Math.max(slot + 1, 2 * rankings.length));
         }
-        return lastTags;
-    }
-
-    /** The first of those that no other row beats; negative if none has a value. */
-    private int bestRow(Column column, long[] times, int from, int to) {
-        boolean floats = column.type() == FieldType.FLOAT;
-        long[] bits = column.bits();
-        int best = -1;
-        for (int row = from; row < to; row++) {
-            if (!column.has(row)) {
-                continue;
-            }
-            int order = best < 0 ? 0 : compare(floats, bits[row], bits[best]);
-            if (best < 0 || (order == 0 ? times[row] < times[best] : order > 0 == top)) {
-                best = row;
-            }
+        valueBytes -= heldBytes(slot);
+        if (rankings[slot] == null) {
+            rankings[slot] = new Ranking(wanted);
         }
-        return best;
-    }
-
-    private static int compare(boolean floats, long a, long b) {
-        return floats
-                ? compare(Double.longBitsToDouble(a), Double.longBitsToDouble(b))
-                : Long.compare(a, b);
-    }
-
-    /** The two zeros are equal. */
-    private static int compare(double a, double b) {
-        return Double.compare(a + 0.0, b + 0.0);
-    }
-
-    /** False for most rows, which so cost no object. */
-    private boolean mayBeat(long bits, long time, Point worst) {
-        int order =
-                worst.value() instanceof Long whole
-                        ? Long.compare(bits, whole)
-                        : compare(Double.longBitsToDouble(bits), worst.number());
-        return order == 0 ? time <= worst.time() : order > 0 == top;
-    }
-
-    /**
-     * Forgets combinations of tags that have no place in the result. The others only get better, so
-     * one of these comes back with a better point or not at all.
-     */
-    private void prune(int slot) {
-        Map<List<String>, Queue<Point>> all = at(slot);
-        if (all.size() > 2 * call.parameter() + SPARE_QUEUES) {
-            Map<List<String>, Queue<Point>> best = best(slot);
-            picked.set(slot, best);
-            valueBytes -= heapBytes(all) - heapBytes(best);
-            if (best.size() == call.parameter()) {
-                floor(slot, best.values().stream().map(Queue::element).max(better).orElseThrow());
-            }
-        }
-    }
-
-    private static long heapBytes(Map<List<String>, Queue<Point>> queues) {
-        return (long) QUEUE_BYTES * queues.size() + pointBytes(queues);
-    }
-
-    private static long pointBytes(Map<List<String>, Queue<Point>> queues) {
-        return queues.values().stream().flatMap(Queue::stream).mapToLong(Point::heapBytes).sum();
-    }
-
-    private Queue<Point> none(List<String> tags) {
-        valueBytes += QUEUE_BYTES;
-        return new PriorityQueue<>(worstFirst);
+        rankings[slot].add(point);
+        valueBytes += heldBytes(slot);
     }
 
     @Override
@@ -239,97 +175,87 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
 
     @Override
     int slots() {
-        return picked.size();
+        return rankings.length;
     }
 
     @Override
-    List<Point> held(int slot) {
-        return at(slot).values().stream().flatMap(this::bestFirst).toList();
+    List<RankedPoint> held(int slot) {
+        return bestHeld(slot);
+    }
+
+    @Override
+    List<RankedPoint> bestHeld(int slot) {
+        if (ranking(slot) == null) {
+            return List.of();
+        }
+        valueBytes -= heldBytes(slot);
+        List<RankedPoint> best = rankings[slot].best();
+        valueBytes += heldBytes(slot);
+        return best;
     }
 
     @Override
     long heldBytes(int slot) {
-        return heapBytes(at(slot));
+        return ranking(slot) == null ? 0 : rankings[slot].heapBytes();
     }
 
     @Override
     void forgetHeld(int slot) {
-        valueBytes -= heldBytes(slot);
-        picked.set(slot, new HashMap<>());
-    }
-
-    private void take(Queue<Point> here, Point point, SeriesColumns run, int row) {
-        if (here.size() < count || better.compare(point, here.element()) < 0) {
-            insert(here, point, beside.at(run, row));
+        if (ranking(slot) != null) {
+            valueBytes -= heldBytes(slot);
+            rankings[slot] = null;
         }
     }
 
-    private void insert(Queue<Point> here, Point point, Object[] others) {
-        Point taken =
-                new Point(
-                        point.value(),
-                        point.number(),
-                        point.time(),
-                        point.series(),
-                        places++,
-                        others,
-                        point.tags());
-        here.add(taken);
-        valueBytes += taken.heapBytes();
-        if (here.size() > count) {
-            valueBytes -= here.remove().heapBytes();
+    @Override
+    void mergeHeld(int slot, PartialAggregate other, int otherSlot) {
+        for (RankedPoint point : ((ExtremesPartial) other).bestHeld(otherSlot)) {
+            add(slot, point);
         }
-    }
-
-    private Stream<Point> bestFirst(Queue<Point> points) {
-        return points.stream().sorted(worstFirst.reversed());
-    }
-
-    private Map<List<String>, Queue<Point>> at(int slot) {
-        while (picked.size() <= slot) {
-            picked.add(new HashMap<>());
-        }
-        return picked.get(slot);
     }
 
     @Override
     void saveHeld(int slot, ByteWriter out) {
-        write(at(slot), out);
+        send(slot, out);
     }
 
     @Override
+    void loadHeld(int slot, ByteReader in) {
+        receive(slot, in);
+    }
+
+    /** A number of lists, each with its tags and its points: one a combination of tags. */
+    @Override
     public void send(int slot, ByteWriter out) {
-        write(best(slot), out);
+        List<RankedPoint> best = bestHeld(slot);
+        int length = per.isEmpty() ? Math.max(1, best.size()) : 1;
+        out.writeUnsigned(best.size() / length);
+        for (int at = 0; at < best.size(); at++) {
+            if (at % length == 0) {
+                writeTags(best.get(at), out);
+                out.writeUnsigned(length);
+            }
+            write(best.get(at), out);
+        }
     }
 
-    private Map<List<String>, Queue<Point>> best(int slot) {
-        Map<List<String>, Queue<Point>> best = new HashMap<>();
-        bestQueues(slot).forEach(queue -> best.put(queue.getKey(), queue.getValue()));
-        return best;
+    @Override
+    public void receive(int slot, ByteReader in) {
+        for (int lists = in.readCount(in.remaining(), "lists"); lists > 0; lists--) {
+            String[] ofList = readTags(in);
+            for (int left = in.readCount(in.remaining(), "points"); left > 0; left--) {
+                add(slot, read(in, ofList));
+            }
+        }
     }
 
-    /** Those that the result is taken from, by their best points, then by their tags. */
-    private Stream<Map.Entry<List<String>, Queue<Point>>> bestQueues(int slot) {
-        return at(slot).entrySet().stream()
-                .filter(queue -> !queue.getValue().isEmpty())
-                .sorted(
-                        Map.Entry.<List<String>, Queue<Point>>comparingByValue(
-                                        Comparator.comparing(Queue::element, byValueAndTime))
-                                .thenComparing(Map.Entry::getKey, BY_TAGS))
-                .limit((long) call.parameter());
+    private static void writeTags(RankedPoint point, ByteWriter out) {
+        for (String tag : point.tags()) {
+            out.writeText(tag);
+        }
     }
 
-    private void write(Map<List<String>, Queue<Point>> here, ByteWriter out) {
-        out.writeUnsigned(here.size());
-        here.forEach(
-                (tags, points) -> {
-                    tags.forEach(out::writeText);
-                    out.writeUnsigned(points.size());
-                    bestFirst(points).forEach(point -> write(point, out));
-                });
-    }
-
-    private static void write(Point point, ByteWriter out) {
+    private static void write(RankedPoint point, ByteWriter out) {
         Values.write(point.value(), out);
         out.writeLong(point.time());
         if (point.series() != null) {
@@ -338,105 +264,64 @@ final class ExtremesPartial extends PickingPartial<ExtremesPartial.Point> {
         Values.write(point.beside(), out);
     }
 
-    private List<String> readTags(ByteReader in) {
-        return call.per().isEmpty()
-                ? List.of()
-                : call.per().stream().map(tag -> in.readText()).toList();
+    private String[] readTags(ByteReader in) {
+        String[] read = per.isEmpty() ? NO_TAGS : new String[per.size()];
+        Arrays.setAll(read, any -> in.readText());
+        return read;
     }
 
-    private Point read(ByteReader in, List<String> tags) {
-        Object value = Values.read(in);
-        double number = ((Number) value).doubleValue();
+    private RankedPoint read(ByteReader in, String[] ofPoint) {
+        Number value = (Number) Values.read(in);
+        long rank = rank(Values.bits(floats ? FieldType.FLOAT : FieldType.INTEGER, value));
         long time = in.readLong();
-        SeriesKey series = beside.breaksTiesByKey() ? in.readSeries() : null;
-        return new Point(value, number, time, series, 0, (Object[]) Values.read(in), tags);
+        SeriesKey of = beside.breaksTiesByKey() ? in.readSeries() : null;
+        return new RankedPoint(rank, time, value, of, (Object[]) Values.read(in), ofPoint);
     }
 
     @Override
-    RecordForm<Point> form() {
+    RecordForm<RankedPoint> form() {
         return new RecordForm<>() {
             @Override
-            public void write(Point point, ByteWriter out) {
-                point.tags().forEach(out::writeText);
+            public void write(RankedPoint point, ByteWriter out) {
+                writeTags(point, out);
                 ExtremesPartial.write(point, out);
             }
 
             @Override
-            public Point read(ByteReader in) {
+            public RankedPoint read(ByteReader in) {
                 return ExtremesPartial.this.read(in, readTags(in));
             }
 
             @Override
-            public long heapBytes(Point point) {
-                long bytes = point.heapBytes();
-                for (String tag : point.tags()) {
-                    bytes += Values.heapBytes(tag);
-                }
-                return bytes;
+            public long heapBytes(RankedPoint point) {
+                return point.heapBytes();
             }
         };
     }
 
     @Override
-    void loadHeld(int slot, ByteReader in) {
-        receive(slot, in);
-    }
-
-    @Override
-    public void receive(int slot, ByteReader in) {
-        Map<List<String>, Queue<Point>> here = at(slot);
-        for (int left = in.readCount(in.remaining(), "queues"); left > 0; left--) {
-            List<String> tags = readTags(in);
-            Queue<Point> points = here.computeIfAbsent(tags, this::none);
-            for (int more = in.readCount(in.remaining(), "points"); more > 0; more--) {
-                Point point = read(in, tags);
-                insert(points, point, point.beside());
-            }
+    Iterator<RankedPoint> ranked(Iterator<RankedPoint> candidates, RecordSort<RankedPoint> sort) {
+        if (per.isEmpty()) {
+            return sort.sorted(candidates, RankedPoint.BEST_FIRST);
         }
-    }
-
-    @Override
-    void mergeHeld(int slot, PartialAggregate other, int otherSlot) {
-        List<Map<List<String>, Queue<Point>>> theirs = ((ExtremesPartial) other).picked;
-        if (otherSlot < theirs.size()) {
-            theirs.get(otherSlot)
-                    .forEach(
-                            (tags, points) -> {
-                                Queue<Point> here = at(slot).computeIfAbsent(tags, this::none);
-                                bestFirst(points)
-                                        .forEach(point -> insert(here, point, point.beside()));
-                            });
-            prune(slot);
-        }
-    }
-
-    @Override
-    List<Point> bestHeld(int slot) {
-        return bestQueues(slot).flatMap(queue -> bestFirst(queue.getValue())).toList();
-    }
-
-    @Override
-    Iterator<Point> ranked(Iterator<Point> candidates, RecordSort<Point> sort) {
-        if (call.per().isEmpty()) {
-            return sort.sorted(candidates, better);
-        }
-        Comparator<Point> byTags = Comparator.comparing(Point::tags, BY_TAGS);
-        PeekingIterator<Point> all =
-                Iterators.peekingIterator(sort.sorted(candidates, byTags.thenComparing(better)));
-        Iterator<Point> bestOfEach =
+        Comparator<RankedPoint> byTags = (a, b) -> Arrays.compare(a.tags(), b.tags());
+        PeekingIterator<RankedPoint> all =
+                Iterators.peekingIterator(
+                        sort.sorted(candidates, byTags.thenComparing(RankedPoint.BEST_FIRST)));
+        Iterator<RankedPoint> bestOfEach =
                 new AbstractIterator<>() {
                     @Override
-                    protected Point computeNext() {
+                    protected RankedPoint computeNext() {
                         if (!all.hasNext()) {
                             return endOfData();
                         }
-                        Point best = all.next();
-                        while (all.hasNext() && all.peek().tags().equals(best.tags())) {
+                        RankedPoint best = all.next();
+                        while (all.hasNext() && all.peek().hasTags(best.tags())) {
                             all.next();
                         }
                         return best;
                     }
                 };
-        return sort.sorted(bestOfEach, byValueAndTime);
+        return sort.sorted(bestOfEach, RankedPoint.BEST_FIRST);
     }
 }

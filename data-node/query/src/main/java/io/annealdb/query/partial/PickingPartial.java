@@ -64,7 +64,7 @@ abstract class PickingPartial<P extends PickingPartial.Candidate> implements Par
 
     abstract void forgetHeld(int slot);
 
-    /** Those in memory that are picked if there are no others, the best first. */
+    /** Drops those in memory that cannot be picked; the others, the best first. */
     abstract List<P> bestHeld(int slot);
 
     /** The candidates that can be picked together, the best first. */
@@ -99,7 +99,11 @@ abstract class PickingPartial<P extends PickingPartial.Candidate> implements Par
 
     @Override
     public final long pickedBytes(int slot) {
-        return maySpill() ? 0 : bestHeld(slot).stream().mapToLong(form()::heapBytes).sum();
+        if (maySpill()) {
+            return 0;
+        }
+        bestHeld(slot); // drops the others
+        return heldBytes(slot);
     }
 
     @Override
@@ -205,7 +209,7 @@ abstract class PickingPartial<P extends PickingPartial.Candidate> implements Par
         Spilled here = spilled.get(slot);
         Iterator<P> picked =
                 here == null
-                        ? bestHeld(slot).stream().sorted(byTime).iterator()
+                        ? ImmutableList.sortedCopyOf(byTime, bestHeld(slot)).iterator()
                         : new RecordSort<>(form(), here.spill).sorted(best(slot, here), byTime);
         return Iterators.transform(
                 picked, point -> new Result(point.value(), point.time(), point.beside()));

@@ -2,6 +2,7 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.annealdb.data.peer.ColumnStream;
+import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.Peer.Answers;
 import io.annealdb.data.peer.Peer.Sent;
 import io.annealdb.data.peer.PeerException;
@@ -305,8 +306,12 @@ final class PeerQuestions {
                 throw e;
             }
         }
-        // A peer of an earlier release, or a shard with too many different values: its rows are
-        // aggregated here.
+        return totalsOfRows(peer, shard, question, asItIs, holding);
+    }
+
+    /** For a peer of an earlier release, or a shard with too many different values. */
+    static GroupTotals totalsOfRows(
+            Peer peer, ShardId shard, Question.Totals question, boolean asItIs, Holding holding) {
         try (ColumnStream rows = peer.scan(shard, question.scan(), asItIs)) {
             return question.of(rows, holding);
         }

@@ -40,6 +40,9 @@ final class RemoteBatch implements Peer.Batch {
     /** Why the whole call has failed; it stands for all shards that are left. */
     private PeerException broken;
 
+    /** Has rejected the request, perhaps after much work, and would do so again; else null. */
+    private ShardId rejected;
+
     private RemoteBatch(GrpcPeer peer, Object request, List<ShardId> shards, RemoteScan stream) {
         this.peer = peer;
         this.request = request;
@@ -85,7 +88,12 @@ final class RemoteBatch implements Peer.Batch {
         }
         Optional<Segment> segment = asItIs ? Optional.empty() : begin(shard, question);
         if (segment.isEmpty()) {
-            return peer.ask(shard, question, asItIs, holding);
+            return shard.equals(rejected)
+                            && question == request
+                            && question instanceof Question.Totals totals
+                            && !totals.what().isBasic()
+                    ? (A) PeerQuestions.totalsOfRows(peer, shard, totals, asItIs, holding)
+                    : peer.ask(shard, question, asItIs, holding);
         }
         try (Segment parts = segment.get()) {
             return (A) ReadMessages.totals(peer.node(), (Question.Totals) question, parts, holding);
@@ -119,6 +127,7 @@ final class RemoteBatch implements Peer.Batch {
             if (!GrpcPeer.isUnknownCall(e) && !GrpcPeer.isRejected(e)) {
                 throw e;
             }
+            rejected = broken == null ? shard : null;
             giveUp();
             return Optional.empty();
         }

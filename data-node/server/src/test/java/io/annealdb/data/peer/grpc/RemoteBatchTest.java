@@ -20,6 +20,7 @@ import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.ReadShardsRequest;
 import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
+import io.annealdb.proto.ShardEnd;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
 import io.annealdb.query.Spill;
@@ -313,6 +314,40 @@ class RemoteBatchTest {
                         out.onError(Status.INVALID_ARGUMENT.asRuntimeException());
                     }
                 };
+        assertRowsAreAggregatedHere(rejecting);
+    }
+
+    @Test
+    void aShardThatHasRejectedItsTotalsDoesNotComputeThemAgain() throws IOException {
+        assertRowsAreAggregatedHere(
+                new Earlier() {
+                    @Override
+                    public void readShards(
+                            ReadShardsRequest request, StreamObserver<ScanChunk> out) {
+                        ShardEnd end =
+                                ShardEnd.newBuilder()
+                                        .setShardId(request.getShardIds(0))
+                                        .setFailure(Status.Code.INVALID_ARGUMENT.value())
+                                        .build();
+                        out.onNext(
+                                ScanChunk.newBuilder()
+                                        .addRuns(ByteString.EMPTY)
+                                        .addRuns(end.toByteString())
+                                        .build());
+                        out.onCompleted();
+                    }
+
+                    @Override
+                    public void totals(TotalsRequest request, StreamObserver<ScanChunk> out) {
+                        asked.add(request.getShardId());
+                        out.onError(Status.INVALID_ARGUMENT.asRuntimeException());
+                    }
+                });
+
+        assertThat(asked).containsExactly(2L, 3L);
+    }
+
+    private static void assertRowsAreAggregatedHere(Earlier rejecting) throws IOException {
         Expr condition =
                 new Expr.Binary(
                         Operator.NEQ, new Expr.VarRef("shard"), new Expr.StringLiteral("2"));

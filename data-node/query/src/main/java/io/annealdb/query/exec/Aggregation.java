@@ -197,6 +197,11 @@ public record Aggregation(
         return Iterables.any(calls, this::keepsValues);
     }
 
+    /** Whether a state has the points of top() or bottom(). */
+    boolean picksPoints() {
+        return Iterables.any(calls, Aggregation::isExtremes);
+    }
+
     private boolean keepsValues(Aggregate call) {
         return switch (call.function()) {
             case "median", "mode", "distinct", Aggregate.COUNT_DISTINCT -> true;

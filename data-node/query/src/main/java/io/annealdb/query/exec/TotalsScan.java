@@ -16,7 +16,7 @@ final class TotalsScan {
     /** More parts than threads: some take longer than others. */
     private static final int PARTS_A_THREAD = 4;
 
-    /** Where values are kept, each part may hold all of them. */
+    /** Where values or points are kept, each part may hold as many as all together. */
     private static final int VALUE_PARTS_MAX = 4;
 
     /** Of all groups together, where each part may hold every group. */
@@ -37,7 +37,7 @@ final class TotalsScan {
 
     GroupTotals of(ShardContent copy, Question.Means means) {
         int partsMax =
-                what.keepsValues()
+                what.keepsValues() || what.picksPoints()
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
                         : PARTS_A_THREAD * means.threads();
         List<ShardContent.Part> scanned =

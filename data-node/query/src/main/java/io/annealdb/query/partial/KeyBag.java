@@ -335,8 +335,11 @@ final class KeyBag implements RankSearch.Source {
     @Override
     public void forEach(RankSearch.Sink sink) {
         forEachInMemory(sink);
-        long[] piece = segments.isEmpty() ? NONE : new long[PIECE];
+        long[] piece = NONE;
         for (Segment segment : segments) {
+            if (piece.length < Math.min(PIECE, segment.length)) {
+                piece = new long[Math.min(PIECE, 2 * segment.length)];
+            }
             for (int from = 0; from < segment.length; from += PIECE) {
                 int length = Math.min(PIECE, segment.length - from);
                 spill.read(segment.at + (long) from * Long.BYTES, piece, length);

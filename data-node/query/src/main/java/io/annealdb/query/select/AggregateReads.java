@@ -104,7 +104,9 @@ final class AggregateReads {
             if (isComputedThere(read, what)) {
                 asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
             } else if (read.ofSubquery()) {
-                inlined(read, what).ifPresent(subquery -> subquery.expect(reads, nothing));
+                inlined(read, what)
+                        .filter(InlinedSubquery::keepsLastDigits)
+                        .ifPresent(subquery -> subquery.expect(reads, nothing));
             } else {
                 fetch.expect(List.of(read.from(sequence.sources())), Long.MAX_VALUE);
             }
@@ -173,6 +175,7 @@ final class AggregateReads {
                 asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
             } else {
                 inlined(read, what)
+                        .filter(subquery -> subquery.keepsLastDigits() || subquery.hasTooManyRows())
                         .ifPresentOrElse(
                                 subquery -> subquery.merge(reads, out),
                                 () ->

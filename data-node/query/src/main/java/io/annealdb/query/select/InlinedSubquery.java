@@ -3,6 +3,7 @@ package io.annealdb.query.select;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
@@ -11,6 +12,7 @@ import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Projection;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Formulas;
@@ -25,6 +27,12 @@ import java.util.Optional;
  * merged by time. For subqueries that have {@link Formulas}, and for one thread.
  */
 final class InlinedSubquery {
+    /**
+     * On one node. So many have points at the same times, which InfluxDB adds in an order of its
+     * own, and merging them costs some tens of times their scan.
+     */
+    private static final int MANY_SERIES = 128;
+
     private final SubquerySource source;
     private final MeasurementRead outer;
     private final Aggregation what;
@@ -41,7 +49,7 @@ final class InlinedSubquery {
     }
 
     /**
-     * Empty if the rows are needed.
+     * Empty if shards cannot compute that.
      *
      * @param read of a subquery
      * @param what with the filter of that read
@@ -92,18 +100,42 @@ final class InlinedSubquery {
         }
         return Iterables.all(
                         asks, ask -> ask.stored.rereadable() && ask.question.what().canBeSent())
-                && source.passesSeriesLimit()
-                && keepsLastDigits();
+                && source.passesSeriesLimit();
     }
 
     private SelectPlan.Part inner() {
         return source.plan().parts().get(0);
     }
 
-    private boolean keepsLastDigits() {
+    /** Whether results are those of the rows in order of time. */
+    boolean keepsLastDigits() {
         return !what.roundsByOrder()
                 || asks.size() == 1
                         && source.hasExactSums(asks.get(0).stored, asks.get(0).question);
+    }
+
+    /**
+     * Whether the last digits are not worth a merge of the rows by time: there are more than a
+     * short read brings, of many series. If not, the rows are to be scanned next.
+     */
+    boolean hasTooManyRows() {
+        boolean many =
+                !source.fetchesAllRows(outer.series()) && Iterables.any(asks, this::hasManySeries);
+        if (many) {
+            source.abandonScan();
+        }
+        return many;
+    }
+
+    private boolean hasManySeries(Ask ask) {
+        List<SeriesSketch> byNode = new ArrayList<>();
+        source.plan()
+                .shards()
+                .askMerged(
+                        Each.map(ask.stored.sources(), ShardSource.class::cast),
+                        new Question.SeriesCount(ask.question.series(), true),
+                        byNode::add);
+        return Iterables.any(byNode, count -> count.estimate() >= MANY_SERIES);
     }
 
     /** A tag is shown in each row that has any of these. */

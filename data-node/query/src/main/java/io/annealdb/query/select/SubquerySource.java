@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -46,6 +47,9 @@ final class SubquerySource implements SeriesSource {
     private List<String> around = List.of();
     private BufferedAnswer kept;
     private boolean inlined;
+    private Begun begun; // null unless a run waits for its scan
+
+    private record Begun(Optional<Set<String>> measurements, SelectResult run) {}
 
     SubquerySource(SelectPlan plan, QueryContext context) {
         this.plan = plan;
@@ -125,6 +129,26 @@ final class SubquerySource implements SeriesSource {
                                 plan.shards(),
                                 Each.map(stored.sources(), ShardSource.class::cast),
                                 question));
+    }
+
+    /**
+     * Begins a scan of some series, as {@link SelectResult#fetchesAllRows}. Follow it with that
+     * scan, or with {@link #abandonScan}.
+     */
+    boolean fetchesAllRows(SeriesPredicate series) {
+        if (kept != null) {
+            return true;
+        }
+        abandonScan();
+        begun = new Begun(series.onlyMeasurements(), run(series));
+        return begun.run.fetchesAllRows();
+    }
+
+    void abandonScan() {
+        if (begun != null) {
+            begun.run.close();
+            begun = null;
+        }
     }
 
     /** Shards will aggregate its rows, so no read of these is to be announced. */
@@ -239,7 +263,7 @@ final class SubquerySource implements SeriesSource {
         }
         Predicate<SeriesKey> wanted = SeriesMatcher.of(scan.series());
         return new PickedRuns(
-                computed(scan.series().onlyMeasurements().map(plan::of).orElse(plan)),
+                new AnswerColumns(run(scan.series()), outputTypes::get),
                 run -> wanted.test(run.series()) ? columns(run, fields, places) : null);
     }
 
@@ -254,7 +278,13 @@ final class SubquerySource implements SeriesSource {
         return new SeriesColumns(run.series(), run.times(), columns);
     }
 
-    private Iterator<SeriesColumns> computed(SelectPlan some) {
-        return new AnswerColumns(some.runWithin(around, context), outputTypes::get);
+    private SelectResult run(SeriesPredicate series) {
+        Optional<Set<String>> measurements = series.onlyMeasurements();
+        if (begun != null && begun.measurements.equals(measurements)) {
+            SelectResult waiting = begun.run;
+            begun = null;
+            return waiting;
+        }
+        return measurements.map(plan::of).orElse(plan).runWithin(around, context);
     }
 }

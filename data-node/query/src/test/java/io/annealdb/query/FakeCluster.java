@@ -206,6 +206,16 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::openScans).sum();
     }
 
+    int subqueries() {
+        return shards().mapToInt(FakeShard::subqueries).sum();
+    }
+
+    /** From here on its shards have too much for a short read. */
+    FakeCluster large() {
+        shards().forEach(FakeShard::seemLarge);
+        return this;
+    }
+
     int totals() {
         return shards().mapToInt(FakeShard::totals).sum();
     }

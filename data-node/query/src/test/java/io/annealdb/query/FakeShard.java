@@ -59,9 +59,11 @@ final class FakeShard implements ShardSource, ShardContent {
     private int rowsScanned;
     private int openScans;
     private int totals;
+    private int subqueries;
     private int questions;
     private int passes;
     private boolean countsExactly = true;
+    private boolean large;
     private long pagesBytes;
     private int widestScan;
 
@@ -93,6 +95,11 @@ final class FakeShard implements ShardSource, ShardContent {
     /** How often it has aggregated its rows itself. */
     int totals() {
         return totals;
+    }
+
+    /** How often these were the rows of a subquery. */
+    int subqueries() {
+        return subqueries;
     }
 
     int openScans() {
@@ -270,7 +277,12 @@ final class FakeShard implements ShardSource, ShardContent {
     public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
         ScanCost cost = cost(scan.series(), scan.minTime(), scan.maxTime());
         return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
-                .filter(estimate -> series(scan.series()).size() <= seriesMax);
+                .filter(estimate -> !large && series(scan.series()).size() <= seriesMax);
+    }
+
+    /** From here on it answers no short read. */
+    void seemLarge() {
+        large = true;
     }
 
     void countInexactly() {
@@ -334,6 +346,7 @@ final class FakeShard implements ShardSource, ShardContent {
             return question.answer(this, Question.Means.ALONE);
         }
         totals++;
+        subqueries += asked.what().subquery().isPresent() ? 1 : 0;
         Aggregation there = Aggregation.decode(asked.what().encode());
         return (A)
                 sent(

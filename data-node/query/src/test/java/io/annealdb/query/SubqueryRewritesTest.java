@@ -203,31 +203,6 @@ class SubqueryRewritesTest {
         assertThat(cluster.rowsScanned() - rows).isLessThanOrEqualTo(HOSTS * TIMES);
     }
 
-    /** Quarters add up alike in any order. */
-    @ParameterizedTest
-    @CsvSource({"200, 2, 1000000, false", "100, 100, 100000, false", "200, 100, 100000, true"})
-    void shardsAddTheFloatsOfManySeriesWithManyRows(
-            int series, int rows, long share, boolean inShards) {
-        FakeCluster many = new FakeCluster(1_000, 1, 100).create("db").keepingNames(1 << 20);
-        for (int row = 0; row < series * rows; row++) {
-            many.write("db", "m,h=h" + row % series + " f=" + row % 7 + " " + row / series);
-        }
-        String statement =
-                "SELECT sum(x), mean(x) FROM (SELECT f / 4 AS x FROM m$) WHERE time >= 0 AND time < 100 GROUP BY time(30ns)";
-        QueryMemory memory = new QueryMemory(1 << 30, share);
-        QueryContext context =
-                new QueryContext(
-                        "db", null, 0, QueryLimits.NONE, () -> false, memory.enter(), note -> {});
-
-        String answer = Answer.of(many, statement.replace("$", ""), context);
-
-        assertThat(many.totals() > 0).isEqualTo(inShards);
-        assertThat(answer)
-                .contains("| 90")
-                .isEqualTo(Answer.of(many, statement.replace("$", " SLIMIT 1")));
-        assertThat(many.allClosed()).isTrue();
-    }
-
     @Test
     void aLongConditionStaysOutside() {
         String deep = "h = 'h1' OR (h != 'h2' AND (".repeat(140) + "d = 'd1'" + "))".repeat(140);

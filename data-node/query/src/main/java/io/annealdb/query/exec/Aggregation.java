@@ -68,7 +68,16 @@ public record Aggregation(
 
     /** What the stored fields of all rows that count keep to. */
     List<FieldRange> ranges() {
-        return subquery.map(Projection::filter).orElse(filter).ranges();
+        return innerCalls()
+                .map(SeriesCalls::filter)
+                .or(() -> subquery.map(Projection::filter))
+                .orElse(filter)
+                .ranges();
+    }
+
+    /** Those of its subquery: its rows are their results, not stored ones. */
+    public Optional<SeriesCalls> innerCalls() {
+        return subquery.flatMap(Projection::calls);
     }
 
     /** Whether the last digits of a result depend on the order of rows. */
@@ -110,6 +119,11 @@ public record Aggregation(
         return hasOnly(call -> PORTABLE.contains(call.function()));
     }
 
+    /** Of stddev() the last digit depends on how many points its state has in all. */
+    boolean hasIndependentSlots() {
+        return portable() && !Iterables.any(calls, call -> call.function().equals("stddev"));
+    }
+
     /**
      * Whether blocks may be taken by their statistics. That rounds a sum of floats differently,
      * which is not worth it beside a call that needs most rows anyway.
@@ -137,7 +151,7 @@ public record Aggregation(
 
     /** Which of the rows that count of a series decides all calls, if it has a value for each. */
     RowSink.Edge edge() {
-        if (times.interval() > 0 || times.lookback() > 0) {
+        if (times.interval() > 0 || times.lookback() > 0 || innerCalls().isPresent()) {
             return RowSink.Edge.NONE;
         }
         if (hasOnly(call -> call.function().equals("last"))) {
@@ -252,19 +266,19 @@ public record Aggregation(
 
     /** The first time that counts, ns, included. */
     public long firstTime() {
-        long first = times.minTime(times.lookback());
+        long first = innerCalls().isPresent() ? Long.MIN_VALUE : times.minTime(times.lookback());
         return subquery.isEmpty() ? first : Math.max(first, subquery.get().minTime());
     }
 
     /** The last time that counts, ns, included. */
     public long lastTime() {
-        long last = times.maxTime(times.lookback());
+        long last = innerCalls().isPresent() ? Long.MAX_VALUE : times.maxTime(times.lookback());
         return subquery.isEmpty() ? last : Math.min(last, subquery.get().maxTime());
     }
 
     /** The fields to scan, each once. */
     public List<String> fields() {
-        return reader().scanned();
+        return innerCalls().map(SeriesCalls::reader).orElseGet(this::reader).scanned();
     }
 
     /** Gives each call's column as the call reads it, the fields beside, those of the filter. */

@@ -4,6 +4,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -17,11 +18,12 @@ import java.util.Optional;
 /**
  * An {@link Aggregation} as bytes. One that is not basic has a second part, which a node of an
  * earlier release rejects as malformed: so it never answers without the filter, or without the
- * subquery of the third part. The same goes for the mark, which it takes for a number of tags.
+ * subquery of the third part, or its calls of the fourth. The same goes for the mark, which it
+ * takes for a number of tags.
  *
  * <pre>
  *   [ mark, lookback of each call ]
- *   tags, calls, times [ parameter and tags of each call, columns beside, filter [ subquery ] ]
+ *   tags, calls, times [ parameter and tags of each call, columns beside, filter [ subquery [ calls ] ] ]
  * </pre>
  */
 final class AggregationCodec {
@@ -46,14 +48,7 @@ final class AggregationCodec {
                     out.writeText(call.argument().name());
                     out.writeByte(call.argument().type().code());
                 });
-        ReadTimes times = what.times();
-        out.writeLong(times.minTime());
-        out.writeLong(times.maxTime());
-        out.writeUnsigned(times.interval());
-        out.writeZigzag(times.buckets().offset());
-        out.writeText(times.buckets().zone().getId());
-        out.writeByte(times.ascending() ? 1 : 0);
-        out.writeUnsigned(times.boundedLookback());
+        write(what.times(), out);
         if (!what.isBasic()) {
             for (Aggregate call : what.calls()) {
                 out.writeLong(Double.doubleToRawLongBits(call.parameter()));
@@ -66,6 +61,16 @@ final class AggregationCodec {
         return out.toBytes();
     }
 
+    private static void write(ReadTimes times, ByteWriter out) {
+        out.writeLong(times.minTime());
+        out.writeLong(times.maxTime());
+        out.writeUnsigned(times.interval());
+        out.writeZigzag(times.buckets().offset());
+        out.writeText(times.buckets().zone().getId());
+        out.writeByte(times.ascending() ? 1 : 0);
+        out.writeUnsigned(times.boundedLookback());
+    }
+
     private static void write(Projection subquery, ByteWriter out) {
         FilterCodec.list(subquery.names(), out, out::writeText);
         FilterCodec.list(subquery.formulas(), out, formula -> ConditionCodec.encode(formula, out));
@@ -73,6 +78,25 @@ final class AggregationCodec {
         FilterCodec.write(subquery.filter(), out);
         out.writeLong(subquery.minTime());
         out.writeLong(subquery.maxTime());
+        subquery.calls().ifPresent(calls -> write(calls, out));
+    }
+
+    private static void write(SeriesCalls inner, ByteWriter out) {
+        write(inner.times(), out);
+        FilterCodec.list(inner.calls(), out, call -> write(call, out));
+        FilterCodec.write(inner.filter(), out);
+    }
+
+    /** Its column, its aggregate, its rate and that one's unit; "" for a function that is none. */
+    private static void write(CallSpec call, ByteWriter out) {
+        write(call.column(), out);
+        out.writeText(SeriesCalls.input(call) instanceof Aggregate of ? of.function() : "");
+        if (call instanceof CallSpec.Transformation rate) {
+            out.writeText(rate.function());
+            FilterCodec.list(rate.parameters(), out, unit -> out.writeLong((Long) unit));
+        } else {
+            out.writeText("");
+        }
     }
 
     private static void write(ColumnRef column, ByteWriter out) {
@@ -121,19 +145,24 @@ final class AggregationCodec {
                                         in.readText(),
                                         in.readText(),
                                         FieldType.ofCode(in.readByte())));
+        ReadTimes times = times(in);
+        List<Aggregate> aggregates = new ArrayList<>();
+        for (int i = 0; i < calls.size(); i++) {
+            aggregates.add(
+                    calls.get(i)
+                            .lookingBack(
+                                    i < lookbacks.size() ? lookbacks.get(i) : times.lookback()));
+        }
+        return new Aggregation(tags, aggregates, times);
+    }
+
+    private static ReadTimes times(ByteReader in) {
         long min = in.readLong();
         long max = in.readLong();
         TimeBuckets buckets =
                 new TimeBuckets(in.readUnsigned(), in.readZigzag(), ZoneId.of(in.readText()));
         boolean ascending = in.readByte() == 1;
-        long lookback = in.readUnsigned();
-        List<Aggregate> aggregates = new ArrayList<>();
-        for (int i = 0; i < calls.size(); i++) {
-            aggregates.add(
-                    calls.get(i).lookingBack(i < lookbacks.size() ? lookbacks.get(i) : lookback));
-        }
-        return new Aggregation(
-                tags, aggregates, new ReadTimes(min, max, buckets, ascending, lookback));
+        return new ReadTimes(min, max, buckets, ascending, in.readUnsigned());
     }
 
     private static Aggregation extended(Aggregation basic, ByteReader in) {
@@ -163,7 +192,30 @@ final class AggregationCodec {
                 FilterCodec.list(in, () -> FilterCodec.wanted(in)),
                 FilterCodec.filter(in),
                 in.readLong(),
-                in.readLong());
+                in.readLong(),
+                in.remaining() > 0 ? Optional.of(seriesCalls(in)) : Optional.empty());
+    }
+
+    private static SeriesCalls seriesCalls(ByteReader in) {
+        ReadTimes times = times(in);
+        return new SeriesCalls(
+                FilterCodec.list(in, () -> call(in, times.lookback())),
+                times,
+                FilterCodec.filter(in));
+    }
+
+    private static CallSpec call(ByteReader in, long lookback) {
+        ColumnRef column = column(in);
+        String function = in.readText();
+        Aggregate aggregate = new Aggregate(function, column, 0, List.of(), lookback);
+        String rate = in.readText();
+        return rate.isEmpty()
+                ? aggregate
+                : new CallSpec.Transformation(
+                        rate,
+                        function.isEmpty() ? column : aggregate,
+                        FilterCodec.<Object>list(in, in::readLong),
+                        lookback);
     }
 
     private static ColumnRef column(ByteReader in) {

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,12 @@ final class ExpectedRead<A> implements AutoCloseable {
     /** Whether a shard has answered in vain. */
     synchronized boolean hasOverflowed() {
         return overflowed;
+    }
+
+    /** Whether no shard is left to be read by itself. */
+    synchronized boolean isComplete() {
+        return Iterables.all(
+                shards, shard -> answers.containsKey(shard) && form.hasResult(answers.get(shard)));
     }
 
     /** Hands on the answers; once. */

@@ -3,6 +3,9 @@ package io.annealdb.query.exec;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.StoredColumns;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
@@ -168,6 +171,23 @@ final class GroupResults {
             }
         }
         return new StoredRun(0, key.series(), columns, times, bits, present, null);
+    }
+
+    /** The same with a column for each call, and a row for each bucket that has a result. */
+    SeriesColumns columns(int group, SeriesKey series) {
+        int[] slots = withResult(buckets.inOrder(group));
+        Column[] columns = new Column[states.size()];
+        for (int call = 0; call < columns.length; call++) {
+            PortablePartial state = portable(call);
+            long[] bits = new long[slots.length];
+            boolean[] present = new boolean[slots.length];
+            for (int row = 0; row < slots.length; row++) {
+                present[row] = state.any(slots[row]);
+                bits[row] = present[row] ? state.bits(slots[row]) : 0;
+            }
+            columns[call] = new Column(what.calls().get(call).resultType(), bits, present, null);
+        }
+        return new SeriesColumns(series, times(slots), columns);
     }
 
     private int[] withResult(int[] slots) {

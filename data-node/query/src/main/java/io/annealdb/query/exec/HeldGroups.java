@@ -1,6 +1,5 @@
 package io.annealdb.query.exec;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
@@ -59,13 +58,7 @@ final class HeldGroups {
                 what.times().interval() > 0
                         && !what.tags().isEmpty()
                         && !beside.ofSubquery()
-                        && hasIndependentSlots(what);
-    }
-
-    /** The last digit of stddev() depends on how many points its state has in all. */
-    private static boolean hasIndependentSlots(Aggregation what) {
-        return what.portable()
-                && !Iterables.any(what.calls(), call -> call.function().equals("stddev"));
+                        && what.hasIndependentSlots();
     }
 
     GroupNumbers numbers() {

@@ -111,6 +111,12 @@ public final class OpenShards implements AutoCloseable {
         reads.expect(shards, form);
     }
 
+    /** As {@link ReadsAhead#probe}. */
+    public ReadsAhead.Probe probe(Runnable announcing) {
+        context.checkCancelled();
+        return reads.probe(announcing);
+    }
+
     /** Whether a short read may save a round trip: it checks what is assumed, or was expected. */
     public boolean prefersShortReads() {
         return assumptions.anyUnchecked() || reads.expectsAny();

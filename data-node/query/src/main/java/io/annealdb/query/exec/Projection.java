@@ -5,17 +5,20 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.ast.Expr;
+import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.Formulas;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * A subquery whose rows each follow from one stored row, as a shard computes it. It keeps all rows
- * of a scan; those that the subquery does not have are null in all columns.
+ * A subquery whose rows each follow from one stored row, or from one row of results of a series, as
+ * a shard computes it. It keeps all rows; those that the subquery does not have are null in all
+ * columns.
  *
  * @param names of its columns
  * @param formulas one for each name, as {@link Formulas} has them
@@ -24,6 +27,7 @@ import java.util.function.ToIntFunction;
  * @param filter the subquery's condition
  * @param minTime ns, included
  * @param maxTime ns, included
+ * @param calls whose results the inputs are, one each; empty if these are stored fields
  */
 public record Projection(
         List<String> names,
@@ -31,7 +35,8 @@ public record Projection(
         List<ColumnReader.Wanted> inputs,
         RowFilter filter,
         long minTime,
-        long maxTime) {
+        long maxTime,
+        Optional<SeriesCalls> calls) {
 
     public Projection {
         names = List.copyOf(names);
@@ -42,16 +47,37 @@ public record Projection(
         }
     }
 
+    /**
+     * @param formulas with the names of {@link Formulas#ofCalls}
+     */
+    public static Projection over(SeriesCalls calls, List<String> names, List<Expr> formulas) {
+        List<ColumnReader.Wanted> inputs = new ArrayList<>();
+        for (CallSpec call : calls.calls()) {
+            inputs.add(
+                    new ColumnReader.Wanted(Formulas.nameOfCall(inputs.size()), call.resultType()));
+        }
+        return new Projection(
+                names,
+                formulas,
+                inputs,
+                RowFilter.NONE,
+                calls.firstTime(),
+                calls.times().maxTime(),
+                Optional.of(calls));
+    }
+
     /** The input that a formula means by a field. */
     public static ColumnReader.Wanted input(Expr.VarRef field) {
         return new ColumnReader.Wanted(field.name(), FieldType.valueOf(field.cast().name()));
     }
 
     boolean canBeSent() {
-        return filter.canBeSent() && Iterables.all(formulas, ConditionCodec::canEncode);
+        return filter.canBeSent()
+                && calls.map(SeriesCalls::canBeSent).orElse(true)
+                && Iterables.all(formulas, ConditionCodec::canEncode);
     }
 
-    /** Gives some of its columns out of a scan of stored fields. */
+    /** Gives some of its columns out of a scan of stored fields, or out of the results of calls. */
     ColumnReader reader(List<ColumnReader.Wanted> columns) {
         List<ColumnReader.Wanted> read = new ArrayList<>(inputs);
         read.addAll(filter.columns());

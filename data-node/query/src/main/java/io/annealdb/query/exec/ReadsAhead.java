@@ -24,6 +24,7 @@ public final class ReadsAhead implements AutoCloseable {
     private final Assumptions assumptions;
     private final ReadBudget budget;
     private final List<ExpectedRead<?>> expected = new ArrayList<>();
+    private List<ExpectedRead<?>> probed; // null unless the reads of a probe are being announced
 
     /**
      * @param budget statements that are begun together share one
@@ -39,10 +40,49 @@ public final class ReadsAhead implements AutoCloseable {
 
     /** In the order in which they will be wanted. */
     <A> void expect(List<ShardSource> shards, ShortRead<A> form) {
-        if (!shards.isEmpty()) {
+        if (shards.isEmpty()) {
+            return;
+        }
+        int known = probed == null ? -1 : indexOf(shards, form);
+        if (known < 0) {
             expected.add(new ExpectedRead<>(shards, form, budget));
         }
+        if (probed != null) {
+            probed.add(expected.get(known < 0 ? expected.size() - 1 : known));
+        }
     }
+
+    /**
+     * Makes some short reads, to find out how much there is to read. Their answers wait.
+     *
+     * @param announcing {@link #expect}s them, whether or not they are expected already
+     * @throws OutdatedPlanException if what is assumed does not hold
+     */
+    Probe probe(Runnable announcing) {
+        List<ExpectedRead<?>> reads = new ArrayList<>();
+        probed = reads;
+        try {
+            announcing.run();
+        } finally {
+            probed = null;
+        }
+        boolean complete = !reads.isEmpty();
+        for (ExpectedRead<?> read : reads) {
+            complete = complete && (read.isAsked() || askWithNext(read)) && read.isComplete();
+        }
+        return new Probe(
+                complete,
+                () -> {
+                    expected.removeAll(reads);
+                    reads.forEach(ExpectedRead::close);
+                });
+    }
+
+    /**
+     * @param complete whether the short reads have brought all
+     * @param discard for a caller who will not make them
+     */
+    public record Probe(boolean complete, Runnable discard) {}
 
     boolean expectsAny() {
         return !expected.isEmpty();
@@ -72,8 +112,12 @@ public final class ReadsAhead implements AutoCloseable {
 
     @SuppressWarnings("unchecked") // its form is equal
     private <A> ExpectedRead<A> take(List<ShardSource> shards, ShortRead<A> form) {
-        int index = Iterables.indexOf(expected, read -> read.is(shards, form));
+        int index = indexOf(shards, form);
         return index < 0 ? null : (ExpectedRead<A>) expected.remove(index);
+    }
+
+    private int indexOf(List<ShardSource> shards, ShortRead<?> form) {
+        return Iterables.indexOf(expected, read -> read.is(shards, form));
     }
 
     /** False if memory has no room for them together: each has its own way out of that. */

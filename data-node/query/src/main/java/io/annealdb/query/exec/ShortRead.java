@@ -22,6 +22,9 @@ public sealed interface ShortRead<A> {
     /** What an answer takes of the heap, about. */
     long heapBytes(A answer);
 
+    /** False if the shard had too much to read. */
+    boolean hasResult(A answer);
+
     /** Gives back the memory of an answer that nobody reads. */
     void discard(A answer);
 
@@ -38,6 +41,11 @@ public sealed interface ShortRead<A> {
                     .filter(some -> !some.isEmpty())
                     .map(GroupTotals::heapBytes)
                     .orElse(0L);
+        }
+
+        @Override
+        public boolean hasResult(Question.PlannedTotals answer) {
+            return answer.totals().isPresent();
         }
 
         @Override
@@ -75,6 +83,11 @@ public sealed interface ShortRead<A> {
         @Override
         public long heapBytes(Question.PlannedRows answer) {
             return answer.rows().map(runs -> Each.sum(runs, SeriesColumns::heapBytes)).orElse(0L);
+        }
+
+        @Override
+        public boolean hasResult(Question.PlannedRows answer) {
+            return answer.rows().isPresent();
         }
 
         @Override

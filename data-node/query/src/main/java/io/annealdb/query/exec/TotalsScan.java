@@ -81,6 +81,9 @@ final class TotalsScan {
     }
 
     private GroupTotals total(ShardContent.Part part, boolean rowByRow) {
+        if (what.innerCalls().filter(calls -> !calls.filter().hasCondition()).isPresent()) {
+            return question.ofResults(part::read, holding);
+        }
         if (what.filtersRows()) {
             return question.of(part.rows(), holding);
         }

@@ -269,8 +269,7 @@ public record BoundSelect(
         return tag ? DataType.TAG : null;
     }
 
-    private static void gather(
-            Expr expr, Map<Expr, Integer> callPlaces, Map<Expr, Integer> columnPlaces) {
+    static void gather(Expr expr, Map<Expr, Integer> callPlaces, Map<Expr, Integer> columnPlaces) {
         if (expr instanceof Expr.Call call && MathFunction.named(call.name()).isPresent()) {
             call.arguments().forEach(argument -> gather(argument, callPlaces, columnPlaces));
         } else if (expr instanceof Expr.Call) {

@@ -1,12 +1,12 @@
 package io.annealdb.query.plan;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.ast.Operator;
-import io.annealdb.query.ast.SelectStatement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +30,70 @@ public final class Formulas {
         if (!isRowByRow(subquery.select()) || schema.tagsHaveRows()) {
             return Map.of();
         }
-        List<SelectStatement.Field> fields =
-                BoundSelect.typedFields(new FieldExpansion(subquery.select(), schema), schema);
+        return byName(subquery, expressions(subquery, schema));
+    }
+
+    /**
+     * The same in terms of the results of its calls, each under its {@link #nameOfCall}. None
+     * unless it shows nothing but those results, all of them, and no bucket that is filled.
+     */
+    public static Map<String, Expr> ofCalls(BoundSelect subquery, Schema schema) {
+        if (!showsResultsAlone(subquery) || schema.tagsHaveRows()) {
+            return Map.of();
+        }
+        List<Expr> expressions = expressions(subquery, schema);
+        Map<Expr, Integer> places = new HashMap<>();
+        expressions.forEach(expr -> BoundSelect.gather(expr, places, new HashMap<>()));
+        Map<Expr, Expr> results = new HashMap<>();
+        places.forEach(
+                (call, place) -> {
+                    DataType type = InfluxTypes.of(subquery.calls().get(place).resultType());
+                    results.put(call, new Expr.VarRef(nameOfCall(place), type));
+                });
+        List<Expr> formulas =
+                Each.map(
+                        expressions,
+                        expr -> Exprs.rewrite(expr, term -> results.getOrDefault(term, term)));
+        return Iterables.any(formulas, Formulas::hasCallLeft)
+                ? Map.of()
+                : byName(subquery, formulas);
+    }
+
+    /** So where a call is shown, and is also the argument of another. */
+    private static boolean hasCallLeft(Expr formula) {
+        return Iterables.any(
+                Exprs.terms(formula),
+                term ->
+                        term instanceof Expr.Call call
+                                && MathFunction.named(call.name()).isEmpty());
+    }
+
+    public static String nameOfCall(int place) {
+        return "call " + place;
+    }
+
+    private static boolean showsResultsAlone(BoundSelect subquery) {
+        CompiledSelect select = subquery.select();
+        boolean fillsNothing =
+                select.fill() instanceof Fill.None
+                        || select.fill() instanceof Fill.Null && select.interval() == 0;
+        return !subquery.calls().isEmpty()
+                && Iterables.all(subquery.calls(), call -> call.column().field())
+                && subquery.columns().isEmpty()
+                && fillsNothing
+                && showsAllRows(select);
+    }
+
+    private static List<Expr> expressions(BoundSelect subquery, Schema schema) {
+        return Each.map(
+                BoundSelect.typedFields(new FieldExpansion(subquery.select(), schema), schema),
+                field -> SeriesFilter.unwrapped(field.expression()));
+    }
+
+    private static Map<String, Expr> byName(BoundSelect subquery, List<Expr> expressions) {
         Map<String, Expr> formulas = new HashMap<>();
-        for (int i = 0; i < fields.size(); i++) {
-            formulas.putIfAbsent(
-                    subquery.namesAround().get(i),
-                    SeriesFilter.unwrapped(fields.get(i).expression()));
+        for (int i = 0; i < expressions.size(); i++) {
+            formulas.putIfAbsent(subquery.namesAround().get(i), expressions.get(i));
         }
         formulas.values().removeIf(expr -> !isSupported(expr));
         formulas.replaceAll((name, expr) -> Exprs.rewrite(expr, Formulas::withFloatDivision));
@@ -44,11 +101,11 @@ public final class Formulas {
     }
 
     private static boolean isRowByRow(CompiledSelect select) {
-        return !select.aggregates()
-                && select.fill() instanceof Fill.Null
-                && select.limit() == 0
-                && select.rowOffset() == 0
-                && !select.slicesSeries();
+        return !select.aggregates() && select.fill() instanceof Fill.Null && showsAllRows(select);
+    }
+
+    private static boolean showsAllRows(CompiledSelect select) {
+        return select.limit() == 0 && select.rowOffset() == 0 && !select.slicesSeries();
     }
 
     private static boolean isSupported(Expr expr) {

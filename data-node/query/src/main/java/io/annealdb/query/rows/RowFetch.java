@@ -45,16 +45,6 @@ public final class RowFetch {
         return out;
     }
 
-    /** As {@link #of} without a limit, also where that saves no round trip. */
-    public List<MeasurementRead> ofEach(List<MeasurementRead> stored) {
-        return Each.map(stored, read -> bytesLeft > 0 ? fetch(read, Long.MAX_VALUE) : read);
-    }
-
-    /** Whether all rows of a read are in memory. */
-    public static boolean hasAll(MeasurementRead read) {
-        return Iterables.all(read.sources(), FetchedRows.class::isInstance);
-    }
-
     /** Announces a call of {@link #of}. */
     public void expect(List<MeasurementRead> reads, long rowsMax) {
         for (MeasurementRead read : reads) {

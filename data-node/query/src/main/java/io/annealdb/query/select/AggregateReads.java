@@ -105,7 +105,7 @@ final class AggregateReads {
                 asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
             } else if (read.ofSubquery()) {
                 inlined(read, what)
-                        .filter(InlinedSubquery::keepsLastDigits)
+                        .filter(InlinedSubquery::isAlwaysBetter)
                         .ifPresent(subquery -> subquery.expect(reads, nothing));
             } else {
                 fetch.expect(List.of(read.from(sequence.sources())), Long.MAX_VALUE);
@@ -175,7 +175,10 @@ final class AggregateReads {
                 asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
             } else {
                 inlined(read, what)
-                        .filter(subquery -> subquery.keepsLastDigits() || subquery.hasTooManyRows())
+                        .filter(
+                                subquery ->
+                                        subquery.isAlwaysBetter()
+                                                || subquery.isBetterForItsSize(context))
                         .ifPresentOrElse(
                                 subquery -> subquery.merge(reads, out),
                                 () ->

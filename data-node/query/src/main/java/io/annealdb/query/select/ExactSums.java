@@ -3,6 +3,8 @@ package io.annealdb.query.select;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
@@ -28,6 +30,9 @@ final class ExactSums {
     /** Of less than this part of a shard group, rows are sent in about the time of a listing. */
     private static final int SHORT_SHARE = 16;
 
+    /** So many mostly have points at the same times, which InfluxDB adds in an order of its own. */
+    private static final int MANY_SERIES = 128;
+
     private ExactSums() {}
 
     /** Whether that is known to be so. */
@@ -44,13 +49,25 @@ final class ExactSums {
                 && read * SHORT_SHARE >= (double) shardGroup.end() - shardGroup.start();
     }
 
-    private static boolean hasBucketsWithinShardGroups(List<ShardSource> shards, ReadTimes times) {
-        List<TimeRange> groups =
-                shards.stream()
-                        .map(ShardSource::times)
-                        .distinct()
-                        .sorted(Comparator.comparingLong(TimeRange::start))
-                        .toList();
+    /** Whether a node has so many series that InfluxDB's digits cannot be expected anyway. */
+    static boolean areBeyondReach(
+            OpenShards open, List<ShardSource> shards, SeriesPredicate series) {
+        List<SeriesSketch> byNode = new ArrayList<>();
+        open.askMerged(shards, new Question.SeriesCount(series, true), byNode::add);
+        return Iterables.any(byNode, count -> count.estimate() >= MANY_SERIES);
+    }
+
+    /** Their times, in order. */
+    static List<TimeRange> shardGroups(List<ShardSource> shards) {
+        return shards.stream()
+                .map(ShardSource::times)
+                .distinct()
+                .sorted(Comparator.comparingLong(TimeRange::start))
+                .toList();
+    }
+
+    static boolean hasBucketsWithinShardGroups(List<ShardSource> shards, ReadTimes times) {
+        List<TimeRange> groups = shardGroups(shards);
         for (int i = 1; i < groups.size(); i++) {
             if (times.interval() == 0
                     || times.bucket(groups.get(i).start()) < groups.get(i - 1).end()) {

@@ -3,7 +3,6 @@ package io.annealdb.query.select;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.points.SeriesSketch;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
@@ -12,34 +11,36 @@ import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Projection;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ReadsAhead;
+import io.annealdb.query.exec.SeriesCalls;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Formulas;
 import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.query.rows.SingleSeriesGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Aggregates of a subquery that shards compute from their stored rows, so that no row travels or is
- * merged by time. For subqueries that have {@link Formulas}, and for one thread.
+ * Aggregates of a subquery that shards compute from their stored rows, so that neither its rows nor
+ * its groups travel. For subqueries that have {@link Formulas}, and for one thread.
  */
 final class InlinedSubquery {
-    /**
-     * On one node. So many have points at the same times, which InfluxDB adds in an order of its
-     * own, and merging them costs some tens of times their scan.
-     */
-    private static final int MANY_SERIES = 128;
-
     private final SubquerySource source;
     private final MeasurementRead outer;
     private final Aggregation what;
     private final ShardTotals shards;
     private final List<Ask> asks = new ArrayList<>();
 
-    private record Ask(MeasurementRead stored, Question.Totals question) {}
+    private record Ask(MeasurementRead stored, Question.Totals question) {
+        List<ShardSource> shards() {
+            return Each.map(stored.sources(), ShardSource.class::cast);
+        }
+    }
 
     private InlinedSubquery(SubquerySource source, MeasurementRead outer, Aggregation what) {
         this.source = source;
@@ -56,12 +57,16 @@ final class InlinedSubquery {
      */
     static Optional<InlinedSubquery> of(
             MeasurementRead read, Aggregation what, QueryContext context) {
-        // Columns beside a selector show which of equal points the subquery gives first.
-        if (!what.beside().isEmpty()) {
+        // Other columns show which of equal points the subquery gives first.
+        if (!Iterables.all(what.beside(), column -> tellsPointsApart(column, what))) {
             return Optional.empty();
         }
         InlinedSubquery inlined = new InlinedSubquery(SubquerySource.of(read), read, what);
         return inlined.plan(context) ? Optional.of(inlined) : Optional.empty();
+    }
+
+    private static boolean tellsPointsApart(ColumnRef column, Aggregation what) {
+        return column.tag() && !column.field() && what.calls().get(0).per().contains(column);
     }
 
     private boolean plan(QueryContext context) {
@@ -69,73 +74,124 @@ final class InlinedSubquery {
                 || !source.tags().containsAll(outer.tagsOfCondition())) {
             return false;
         }
-        Map<String, Expr> all = Formulas.of(inner().bound(), inner().schema());
+        Map<String, Expr> all =
+                hasCalls()
+                        ? Formulas.ofCalls(inner().bound(), inner().schema())
+                        : Formulas.of(inner().bound(), inner().schema());
         List<String> names = what.fields();
         if (!all.keySet().containsAll(names) || names.isEmpty()) {
             return false;
         }
         List<Expr> formulas = Each.map(names, all::get);
-        boolean aggregatesTag =
-                Iterables.any(
-                        what.calls(), call -> Formulas.isTag(all.get(call.argument().name())));
-        List<ColumnReader.Wanted> inputs = aggregatesTag ? allInputs() : inputs(formulas);
+        SelectRun.refuseTooManyBuckets(inner().bound().select(), context);
+        if (hasCalls()) {
+            planCalls(names, formulas, context);
+        } else {
+            boolean aggregatesTag =
+                    Iterables.any(
+                            what.calls(), call -> Formulas.isTag(all.get(call.argument().name())));
+            planRows(names, formulas, aggregatesTag ? allInputs() : inputs(formulas), context);
+        }
+        return Iterables.all(
+                        asks, ask -> ask.stored.rereadable() && ask.question.what().canBeSent())
+                && (!hasCalls() || asks.size() == 1 && hasResultsWithinShards(asks.get(0)))
+                && source.passesSeriesLimit();
+    }
+
+    private void planRows(
+            List<String> names,
+            List<Expr> formulas,
+            List<ColumnReader.Wanted> inputs,
+            QueryContext context) {
         CompiledSelect select = inner().bound().select();
-        SelectRun.refuseTooManyBuckets(select, context);
         for (MeasurementRead stored : storedReads(inputs, context)) {
-            Projection rows =
+            ask(
+                    stored,
                     new Projection(
                             names,
                             formulas,
                             inputs,
                             stored.rowFilter(),
                             select.minTime(),
-                            select.maxTime());
-            asks.add(
-                    new Ask(
-                            stored,
-                            new Question.Totals(
-                                    new SeriesPredicate.All(
-                                            List.of(stored.series(), outer.seriesOfCondition())),
-                                    what.over(rows))));
+                            select.maxTime(),
+                            Optional.empty()));
         }
-        return Iterables.all(
-                        asks, ask -> ask.stored.rereadable() && ask.question.what().canBeSent())
-                && source.passesSeriesLimit();
+    }
+
+    private void planCalls(List<String> names, List<Expr> formulas, QueryContext context) {
+        BoundSelect bound = inner().bound();
+        List<ColumnReader.Wanted> inputs =
+                Each.map(bound.calls(), call -> ColumnReader.Wanted.of(call.column()));
+        for (MeasurementRead stored : storedReads(inputs, context)) {
+            SeriesCalls calls =
+                    new SeriesCalls(bound.calls(), bound.select().times(), stored.rowFilter());
+            ask(stored, Projection.over(calls, names, formulas));
+        }
+    }
+
+    private void ask(MeasurementRead stored, Projection rows) {
+        SeriesPredicate series =
+                new SeriesPredicate.All(List.of(stored.series(), outer.seriesOfCondition()));
+        asks.add(new Ask(stored, new Question.Totals(series, what.over(rows))));
+    }
+
+    /** A series is in one shard of each shard group. */
+    private static boolean hasResultsWithinShards(Ask ask) {
+        SeriesCalls calls = ask.question.what().innerCalls().orElseThrow();
+        return calls.hasRates()
+                ? ExactSums.shardGroups(ask.shards()).size() == 1
+                : ExactSums.hasBucketsWithinShardGroups(ask.shards(), calls.times());
     }
 
     private SelectPlan.Part inner() {
         return source.plan().parts().get(0);
     }
 
-    /** Whether results are those of the rows in order of time. */
-    boolean keepsLastDigits() {
-        return !what.roundsByOrder()
-                || asks.size() == 1
-                        && source.hasExactSums(asks.get(0).stored, asks.get(0).question);
+    /** Whether shards are to be asked however few the rows are: the answer is the same. */
+    boolean isAlwaysBetter() {
+        return !hasCalls()
+                && (!what.roundsByOrder()
+                        || asks.size() == 1
+                                && source.hasExactSums(asks.get(0).stored, asks.get(0).question));
+    }
+
+    private boolean hasCalls() {
+        return !inner().bound().calls().isEmpty();
     }
 
     /**
-     * Whether the last digits are not worth a merge of the rows by time: there are more than a
-     * short read brings, of many series. If not, the rows are to be scanned next.
+     * Whether shards are to be asked since there is more than short reads bring; if not, these
+     * serve the scan that follows. The last digits of a sum of floats are given up for many series
+     * alone.
      */
-    boolean hasTooManyRows() {
-        boolean many =
-                !source.fetchesAllRows(outer.series()) && Iterables.any(asks, this::hasManySeries);
-        if (many) {
-            source.abandonScan();
+    boolean isBetterForItsSize(QueryContext context) {
+        if (source.hasRun()) {
+            return false;
         }
-        return many;
+        ReadsAhead.Probe probe = source.probe(outer.series());
+        boolean better =
+                !probe.complete()
+                        && (!what.roundsByOrder() || Iterables.any(asks, this::hasManySeries))
+                        && (!hasCalls() || groupsEachSeries(asks.get(0), context));
+        if (better) {
+            probe.discard().run();
+        }
+        return better;
+    }
+
+    private boolean groupsEachSeries(Ask ask, QueryContext context) {
+        if (Iterables.any(inner().bound().select().dimensions(), Expr.Wildcard.class::isInstance)) {
+            return true;
+        }
+        SingleSeriesGroups groups =
+                new SingleSeriesGroups(ask.stored, source.tags(), source.plan().shards());
+        return groups.haveAllTags()
+                || ExactSums.shardGroups(ask.shards()).size() == 1 && groups.areListed(context);
     }
 
     private boolean hasManySeries(Ask ask) {
-        List<SeriesSketch> byNode = new ArrayList<>();
-        source.plan()
-                .shards()
-                .askMerged(
-                        Each.map(ask.stored.sources(), ShardSource.class::cast),
-                        new Question.SeriesCount(ask.question.series(), true),
-                        byNode::add);
-        return Iterables.any(byNode, count -> count.estimate() >= MANY_SERIES);
+        return ExactSums.areBeyondReach(
+                source.plan().shards(), ask.shards(), ask.question.series());
     }
 
     /** A tag is shown in each row that has any of these. */
@@ -177,11 +233,13 @@ final class InlinedSubquery {
      * @param single the reads of the outer statement before they were put together
      */
     void merge(List<MeasurementRead> single, GroupTotals out) {
-        asks.forEach(
-                ask ->
-                        shards.merge(
-                                ShardSequence.of(what, ask.stored, single, out),
-                                ask.question,
-                                out));
+        for (Ask ask : asks) {
+            // The result of a call may stand at a time before its shard's.
+            ShardSequence sequence =
+                    hasCalls()
+                            ? ShardSequence.all(ask.stored.sources())
+                            : ShardSequence.of(what, ask.stored, single, out);
+            shards.merge(sequence, ask.question, out);
+        }
     }
 }

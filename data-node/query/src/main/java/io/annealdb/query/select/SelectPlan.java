@@ -211,12 +211,6 @@ record SelectPlan(
             left.forEach(SelectResult::expectReads);
         }
 
-        /** By its first part: the others would have to wait in memory. */
-        @Override
-        public boolean fetchesAllRows() {
-            return left.getFirst().fetchesAllRows();
-        }
-
         @Override
         public void readAhead() {
             left.getFirst().readAhead();

@@ -9,15 +9,6 @@ interface SelectResult extends QueryResult {
      */
     void expectReads();
 
-    /**
-     * Makes the short read that it begins with, of a subquery that has neither calls nor limits.
-     *
-     * @return whether that has brought all its rows
-     */
-    default boolean fetchesAllRows() {
-        return false;
-    }
-
     /** Reads what must be known before the first row, and gives nothing. */
     void readAhead();
 }

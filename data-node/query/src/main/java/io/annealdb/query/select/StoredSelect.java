@@ -46,8 +46,6 @@ final class StoredSelect extends SelectRun {
     /** Whether there is one group, whose LIMIT may be reached before all shards are read. */
     private final boolean inBatches;
 
-    private List<MeasurementRead> fetched; // null unless that was done before it began
-
     /**
      * @param shards in which the reads are, those of subqueries aside
      * @param within whether it is a subquery
@@ -113,12 +111,6 @@ final class StoredSelect extends SelectRun {
     }
 
     @Override
-    public boolean fetchesAllRows() {
-        fetched = new RowFetch(shards, context).ofEach(together(GroupChoice.ALL));
-        return Iterables.all(fetched, RowFetch::hasAll);
-    }
-
-    @Override
     protected Iterator<GroupKey> begin() {
         if (inBatches) {
             SeriesKey untagged = SeriesKey.of(reads.get(0).measurement(), Map.of());
@@ -126,9 +118,7 @@ final class StoredSelect extends SelectRun {
         }
         GroupChoice choice = choose(reads, shards);
         List<MeasurementRead> together;
-        if (fetched != null) {
-            together = fetched;
-        } else if (choice.listed().isPresent()) {
+        if (choice.listed().isPresent()) {
             together = choice.listed().get().fetched(new RowFetch(shards, context), rowsMax);
         } else {
             together = together(choice);

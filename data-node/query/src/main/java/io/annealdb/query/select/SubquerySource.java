@@ -13,6 +13,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnArithmetic;
@@ -28,7 +29,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -47,9 +47,6 @@ final class SubquerySource implements SeriesSource {
     private List<String> around = List.of();
     private BufferedAnswer kept;
     private boolean inlined;
-    private Begun begun; // null unless a run waits for its scan
-
-    private record Begun(Optional<Set<String>> measurements, SelectResult run) {}
 
     SubquerySource(SelectPlan plan, QueryContext context) {
         this.plan = plan;
@@ -131,24 +128,20 @@ final class SubquerySource implements SeriesSource {
                                 question));
     }
 
-    /**
-     * Begins a scan of some series, as {@link SelectResult#fetchesAllRows}. Follow it with that
-     * scan, or with {@link #abandonScan}.
-     */
-    boolean fetchesAllRows(SeriesPredicate series) {
-        if (kept != null) {
-            return true;
-        }
-        abandonScan();
-        begun = new Begun(series.onlyMeasurements(), run(series));
-        return begun.run.fetchesAllRows();
+    /** Makes the short reads that a scan of some series begins with. */
+    ReadsAhead.Probe probe(SeriesPredicate series) {
+        return plan.shards()
+                .probe(
+                        () -> {
+                            try (SelectResult run = run(series)) {
+                                run.expectReads();
+                            }
+                        });
     }
 
-    void abandonScan() {
-        if (begun != null) {
-            begun.run.close();
-            begun = null;
-        }
+    /** Whether it has run, and its rows are buffered. */
+    boolean hasRun() {
+        return kept != null;
     }
 
     /** Shards will aggregate its rows, so no read of these is to be announced. */
@@ -279,12 +272,6 @@ final class SubquerySource implements SeriesSource {
     }
 
     private SelectResult run(SeriesPredicate series) {
-        Optional<Set<String>> measurements = series.onlyMeasurements();
-        if (begun != null && begun.measurements.equals(measurements)) {
-            SelectResult waiting = begun.run;
-            begun = null;
-            return waiting;
-        }
-        return measurements.map(plan::of).orElse(plan).runWithin(around, context);
+        return series.onlyMeasurements().map(plan::of).orElse(plan).runWithin(around, context);
     }
 }

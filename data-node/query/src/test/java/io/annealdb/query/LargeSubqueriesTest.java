@@ -197,13 +197,24 @@ class LargeSubqueriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sum, false", "max, true"})
-    void theFloatsOfFewSeriesKeepTheirDigits(String function, boolean inShards) {
+    @CsvSource({"sum, derivative, false", "max, mean, false", "max, derivative, true"})
+    void theFloatsOfFewSeriesKeepTheirDigits(String outer, String inner, boolean inShards) {
         String statement =
-                "SELECT %s(x) FROM (SELECT derivative(f) AS x FROM m GROUP BY *$) WHERE time < 200";
+                "SELECT %s(x) FROM (SELECT %s(f) AS x FROM m GROUP BY *$) WHERE time < 200";
 
-        assertThat(assertSameAnswer(cluster(20).large(), statement.formatted(function)))
+        assertThat(assertSameAnswer(cluster(20).large(), statement.formatted(outer, inner)))
                 .isEqualTo(inShards);
+    }
+
+    @Test
+    void aShortReadThatMemoryHasNoRoomForEndsNoStatement() {
+        FakeCluster cluster = cluster(20);
+        String statement =
+                "SELECT max(x) FROM (SELECT mean(f) AS x FROM m GROUP BY time(25ns), d) WHERE time >= 0 AND time < 200";
+        String expected = Answer.of(cluster, statement);
+        cluster.refuseNextAfter(1);
+
+        assertThat(Answer.of(cluster, statement)).contains("|").isEqualTo(expected);
     }
 
     @ParameterizedTest

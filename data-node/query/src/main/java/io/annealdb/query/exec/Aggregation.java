@@ -86,6 +86,15 @@ public record Aggregation(
                 calls, call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
     }
 
+    /** The same, or those of the calls of its subquery. */
+    public boolean anyRoundsByOrder() {
+        return roundsByOrder()
+                || innerCalls()
+                        .flatMap(SeriesCalls::aggregation)
+                        .filter(Aggregation::roundsByOrder)
+                        .isPresent();
+    }
+
     /**
      * Whether floats are added one by one instead of by the stored sums of blocks. That gives
      * InfluxDB's last digits on every replica, wherever its blocks end; for more series than one it

@@ -66,10 +66,10 @@ public final class ReadsAhead implements AutoCloseable {
         } finally {
             probed = null;
         }
-        boolean complete = !reads.isEmpty();
-        for (ExpectedRead<?> read : reads) {
-            complete = complete && (read.isAsked() || askWithNext(read)) && read.isComplete();
-        }
+        boolean complete =
+                !reads.isEmpty()
+                        && (reads.get(0).isAsked() || tryToAsk(reads.get(0)))
+                        && Iterables.all(reads, read -> !read.isAsked() || read.isComplete());
         return new Probe(
                 complete,
                 () -> {
@@ -78,8 +78,20 @@ public final class ReadsAhead implements AutoCloseable {
                 });
     }
 
+    /** False if memory has no room: whoever makes the read next has a way out of that. */
+    private boolean tryToAsk(ExpectedRead<?> first) {
+        try {
+            return askWithNext(first);
+        } catch (QueryException e) {
+            if (!e.isTooCostly()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /**
-     * @param complete whether the short reads have brought all
+     * @param complete whether the short reads have brought all, of those that fit one round trip
      * @param discard for a caller who will not make them
      */
     public record Probe(boolean complete, Runnable discard) {}

@@ -49,8 +49,8 @@ final class ExactSums {
                 && read * SHORT_SHARE >= (double) shardGroup.end() - shardGroup.start();
     }
 
-    /** Whether a node has so many series that InfluxDB's digits cannot be expected anyway. */
-    static boolean areBeyondReach(
+    /** Whether a node has so many series that the last digits are not worth their cost. */
+    static boolean hasManySeries(
             OpenShards open, List<ShardSource> shards, SeriesPredicate series) {
         List<SeriesSketch> byNode = new ArrayList<>();
         open.askMerged(shards, new Question.SeriesCount(series, true), byNode::add);

@@ -171,7 +171,7 @@ final class InlinedSubquery {
         ReadsAhead.Probe probe = source.probe(outer.series());
         boolean better =
                 !probe.complete()
-                        && (!what.roundsByOrder() || Iterables.any(asks, this::hasManySeries))
+                        && Iterables.any(asks, this::mayGiveUpDigits)
                         && (!hasCalls() || groupsEachSeries(asks.get(0), context));
         if (better) {
             probe.discard().run();
@@ -189,9 +189,10 @@ final class InlinedSubquery {
                 || ExactSums.shardGroups(ask.shards()).size() == 1 && groups.areListed(context);
     }
 
-    private boolean hasManySeries(Ask ask) {
-        return ExactSums.areBeyondReach(
-                source.plan().shards(), ask.shards(), ask.question.series());
+    private boolean mayGiveUpDigits(Ask ask) {
+        return !ask.question.what().anyRoundsByOrder()
+                || ExactSums.hasManySeries(
+                        source.plan().shards(), ask.shards(), ask.question.series());
     }
 
     /** A tag is shown in each row that has any of these. */

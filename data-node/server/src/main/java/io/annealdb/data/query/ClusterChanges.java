@@ -50,7 +50,6 @@ final class ClusterChanges {
         if (!change.test(cluster.image())) {
             return false;
         }
-        cluster.awaitStartOfMeta();
         try {
             ClusterImage newest = cluster.linearizable();
             if (newest.version() != spreadVersion) {
@@ -67,7 +66,6 @@ final class ClusterChanges {
      * @throws QueryException with InfluxDB's text if meta refuses, or if it does not answer
      */
     void make(MetaCommand.Builder command) {
-        cluster.awaitStartOfMeta();
         try {
             MetaReply reply = calls.run(() -> meta.execute(command.setNow(clock.millis()).build()));
             if (!reply.getError().isEmpty()) {

@@ -244,6 +244,11 @@ public final class StatementExecutor implements Statements {
         if (statement instanceof ShowStatement show) {
             return new ShowExecutor(sources, catalog).execute(show, context);
         }
+        if (statement instanceof ServerStatement.KillQuery kill) {
+            queries.kill(kill);
+            return QueryResult.of(List.of());
+        }
+        cluster.awaitStartOfMeta(); // all others need it
         if (statement instanceof DatabaseStatement change) {
             changes.execute(change);
             return QueryResult.of(List.of());
@@ -259,7 +264,6 @@ public final class StatementExecutor implements Statements {
             return QueryResult.of(List.of());
         }
         if (statement instanceof DeletingStatement removal) {
-            cluster.awaitStartOfMeta();
             deletions.execute(
                     removal, new DeleteCheck(sources, catalog, context), readings, context);
             return QueryResult.of(List.of());
@@ -278,10 +282,6 @@ public final class StatementExecutor implements Statements {
         }
         if (statement instanceof ServerStatement.DropSubscription drop) {
             subscriptions.drop(drop);
-            return QueryResult.of(List.of());
-        }
-        if (statement instanceof ServerStatement.KillQuery kill) {
-            queries.kill(kill);
             return QueryResult.of(List.of());
         }
         throw new QueryException("not supported by this version of AnnealDB: " + statement);

@@ -29,7 +29,7 @@ public final class SingleSeriesGroups {
     /**
      * The part of a query's share of memory for the hashes of groups, and the copy they grow in.
      */
-    private static final int SHARE = 4;
+    private static final int SHARE = 2;
 
     private final MeasurementRead read;
     private final List<ShardSource> sources;
@@ -64,7 +64,7 @@ public final class SingleSeriesGroups {
      */
     public boolean areListed(QueryContext context) {
         long seriesMax = context.room().share() / SHARE / (2 * Long.BYTES);
-        long pageBytes = SeriesPages.pageBytes(context);
+        long pageBytes = Math.max(1, SeriesPages.pageBytes(context) / SHARE); // the other half
         for (ShardSource shard : sources) {
             Page<SeriesKey> page = null;
             do {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Downsampling, copies and other statements with {@code GROUP BY *}, on three processes. Each is
- * run three times, just after the load; printed are its time and the CPU of all data nodes.
+ * Downsampling, copies, sums of rates and other statements over many series, on three processes.
+ * Each is run three times, just after the load; printed are its time and the CPU of all data nodes.
  */
 @Tag("bench")
 class ManyGroupsBenchIT {
@@ -27,6 +28,8 @@ class ManyGroupsBenchIT {
     private static final int HOSTS = 1_000;
     private static final int TWO_HOURS = 7_200;
     private static final int STEPS_A_YEAR = 52 * 7 * 12;
+    private static final int CONTAINERS = 50_000;
+    private static final int STEPS_AN_HOUR = 240;
 
     @TempDir Path dir;
 
@@ -64,6 +67,51 @@ class ManyGroupsBenchIT {
                     "SELECT mean(*) INTO out%d..days FROM cpu WHERE time >= 0s AND time < 52w GROUP BY time(1d), *"
                             ::formatted);
         }
+    }
+
+    @Test
+    void anHourOfFiftyThousandContainers() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            write(
+                    cluster,
+                    CONTAINERS * STEPS_AN_HOUR,
+                    row -> container(row % CONTAINERS, row / CONTAINERS));
+            String rate =
+                    "(SELECT non_negative_derivative(max(v), 1s) AS x FROM net GROUP BY time(1m), %s)";
+            List<String> selects =
+                    List.of(
+                            "sum(v) FROM net",
+                            "sum(x) FROM (SELECT v * 8 AS x FROM net)",
+                            "sum(x) FROM " + rate.formatted("*"),
+                            "sum(x) FROM " + rate.formatted("pod, container"),
+                            "sum(x) FROM " + rate.formatted("pod"),
+                            "top(v, pod, 5) FROM net",
+                            "percentile(v, 95) FROM net");
+            // The first round shares the cores with flushes, merges and the compilers.
+            for (String select : Iterables.concat(selects, selects, selects)) {
+                measure(
+                        cluster,
+                        run ->
+                                "SELECT "
+                                        + select
+                                        + " WHERE time >= 1w AND time < 1w + 1h GROUP BY time(1m), namespace");
+            }
+        }
+    }
+
+    /** Three of each pod; the counter of each rises at a pace of its own. */
+    private static String container(int number, int step) {
+        int pod = number / 3;
+        return "net,container=c%d,namespace=ns-%d,node=node-%d,pod=pod-%08x v=%d.%02d %d000000000"
+                .formatted(
+                        number % 3,
+                        pod % 37,
+                        pod % 211,
+                        pod * 0x9E3779B1,
+                        number % 997 * step,
+                        (number + 31 * step) % 100,
+                        Duration.ofDays(7).toSeconds() + 15 * step);
     }
 
     private static String sample(int series, int seconds) {

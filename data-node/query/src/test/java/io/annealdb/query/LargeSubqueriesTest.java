@@ -207,6 +207,17 @@ class LargeSubqueriesTest {
     }
 
     @Test
+    void firstAsksAllShardsWhereItsPointIsBeforeTheirTime() {
+        for (int host = 0; host < 4; host++) {
+            FakeCluster cluster = cluster(20).write("db", "m,h=most" + host + " i=9999i 7");
+            String statement =
+                    "SELECT first(x) FROM (SELECT sum(i) AS x FROM m GROUP BY *$) WHERE time > -50 AND time < 200";
+
+            assertThat(assertSameAnswer(cluster.large(), statement)).isTrue();
+        }
+    }
+
+    @Test
     void aShortReadThatMemoryHasNoRoomForEndsNoStatement() {
         FakeCluster cluster = cluster(20);
         String statement =

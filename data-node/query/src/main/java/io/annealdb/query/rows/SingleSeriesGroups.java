@@ -26,9 +26,7 @@ public final class SingleSeriesGroups {
     /** Where groups are few, two series of one are among the first. */
     private static final long FIRST_PAGE_BYTES = 64 << 10;
 
-    /**
-     * The part of a query's share of memory for the hashes of groups, and the copy they grow in.
-     */
+    /** The hashes of groups take this part of a query's share of memory, and so does a page. */
     private static final int SHARE = 2;
 
     private final MeasurementRead read;
@@ -64,7 +62,7 @@ public final class SingleSeriesGroups {
      */
     public boolean areListed(QueryContext context) {
         long seriesMax = context.room().share() / SHARE / (2 * Long.BYTES);
-        long pageBytes = Math.max(1, SeriesPages.pageBytes(context) / SHARE); // the other half
+        long pageBytes = Math.max(1, SeriesPages.pageBytes(context) / SHARE);
         for (ShardSource shard : sources) {
             Page<SeriesKey> page = null;
             do {

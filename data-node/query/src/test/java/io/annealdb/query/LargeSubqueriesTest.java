@@ -71,17 +71,9 @@ class LargeSubqueriesTest {
     }
 
     @Test
-    void generatedStatementsKeepTheirAnswers() {
-        assertSameAnswers(24);
-    }
-
-    @Test
     @Tag("long")
-    void manyMoreKeepTheirAnswers() {
-        assertSameAnswers(300);
-    }
-
-    private void assertSameAnswers(int count) {
+    void generatedStatementsKeepTheirAnswers() {
+        int count = 300;
         FakeCluster cluster = cluster(280).large();
         int inShards = 0;
         for (int statement = 0; statement < count; statement++) {

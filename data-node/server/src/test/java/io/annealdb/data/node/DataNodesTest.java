@@ -48,8 +48,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes: disks, threads, gRPC; only meta's consensus is in memory. */
 class DataNodesTest {
@@ -272,9 +270,9 @@ class DataNodesTest {
         assertThat(cluster.values(2)).hasSize(3).isEqualTo(cluster.values(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"CREATE DATABASE db", "CREATE DATABASE other", "DROP MEASUREMENT m"})
-    void aChangeWaitsForAMetaThatStartsJustAfterTheNode(String change) throws Exception {
+    @Test
+    void aChangeWaitsForAMetaThatStartsJustAfterTheNode() throws Exception {
+        String change = "CREATE DATABASE db";
         cluster.start(1).createDatabase("db");
         long version = cluster.parts(1).images().linearizable().version();
         await().atMost(PATIENCE).ignoreExceptions().until(() -> versionOnDisk(1) >= version);

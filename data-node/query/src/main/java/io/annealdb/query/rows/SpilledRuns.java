@@ -23,6 +23,11 @@ final class SpilledRuns {
 
     private SpilledRuns() {}
 
+    /** All that were written, without their places; for one thread. */
+    static Iterator<SeriesColumns> runs(SpilledBlocks blocks) {
+        return new Reader(blocks).runs;
+    }
+
     /** For one thread. */
     static final class Writer {
         private final QueryContext context;

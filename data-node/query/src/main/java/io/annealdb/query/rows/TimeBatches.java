@@ -144,7 +144,7 @@ public final class TimeBatches implements OrderedRows {
     }
 
     /** What is no shard may have rows of any time. */
-    private static TimeRange times(SeriesSource source) {
+    static TimeRange times(SeriesSource source) {
         if (source instanceof FetchedRows fetched) {
             return times(fetched.shard());
         }

@@ -1,5 +1,8 @@
 package io.annealdb.query.select;
 
+import java.util.function.Supplier;
+import java.util.function.Consumer;
+import io.annealdb.points.SeriesColumns;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
@@ -79,28 +82,47 @@ public final class SelectStart {
      */
     public QueryResult begin(SelectStatement statement) {
         try {
-            return confirmed(statement);
+            return confirmed(() -> readAhead(statement));
         } catch (RuntimeException e) {
             abandon();
             throw e;
         }
     }
 
-    private QueryResult confirmed(SelectStatement statement) {
+    private QueryResult readAhead(SelectStatement statement) {
+        prepareRun(statement, false);
+        if (assumptions.anyUnchecked()) {
+            run.readAhead();
+        }
+        if (assumptions.anyUnchecked()) {
+            run.hasNext(); // batches and subqueries are read only for the first row
+        }
+        return run;
+    }
+
+    private <T> T confirmed(Supplier<T> start) {
+        T started;
         try {
-            prepareRun(statement, false);
-            if (assumptions.anyUnchecked()) {
-                run.readAhead();
-            }
-            if (assumptions.anyUnchecked()) {
-                run.hasNext(); // batches and subqueries are read only for the first row
-            }
+            started = start.get();
         } catch (QueryException e) {
             confirm(); // with other names the statement may be right
             throw e;
         }
         confirm();
-        return run;
+        return started;
+    }
+
+    /**
+     * In place of {@link #begin}: reads all that a {@link SeriesScan} gives.
+     *
+     * @throws OutdatedPlanException before the first run, if what was assumed does not hold
+     */
+    public void scan(SelectStatement statement, Consumer<SeriesColumns> runs) {
+        try {
+            confirmed(() -> new SeriesScan(plan(statement), context)).forEach(runs);
+        } finally {
+            release();
+        }
     }
 
     /**
@@ -137,9 +159,7 @@ public final class SelectStart {
 
     private void prepareRun(SelectStatement statement, boolean withOthers) {
         target = statement.into() == null ? "" : statement.into().name();
-        CompiledSelect select = SelectCompiler.compile(statement, context.now());
-        requireDatabases(statement);
-        SelectPlan plan = plan(statement, select);
+        SelectPlan plan = plan(statement);
         run = plan.run(context, this::release);
         if ((withOthers || plan.hasSeveralReads())
                 && Iterables.any(opened, OpenShards::anyElsewhere)) {
@@ -155,10 +175,8 @@ public final class SelectStart {
 
     /** What {@link #begin} would read, line by line in InfluxDB's words; reads no rows. */
     public List<String> explain(SelectStatement statement) {
-        CompiledSelect select = SelectCompiler.compile(statement, context.now());
-        requireDatabases(statement);
         try {
-            SelectPlan plan = plan(statement, select);
+            SelectPlan plan = plan(statement);
             confirm();
             return PlanText.of(plan);
         } finally {
@@ -182,7 +200,9 @@ public final class SelectStart {
         opened.clear();
     }
 
-    private SelectPlan plan(SelectStatement statement, CompiledSelect select) {
+    private SelectPlan plan(SelectStatement statement) {
+        CompiledSelect select = SelectCompiler.compile(statement, context.now());
+        requireDatabases(statement);
         SelectPlan plan = plan(statement, select, select);
         plan.prepareSubqueries(List.of());
         return plan;

@@ -1,5 +1,8 @@
 package io.annealdb.query.statement;
 
+import java.util.function.Consumer;
+import io.annealdb.query.QueryMemory;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
@@ -41,6 +44,31 @@ public final class SelectExecutor {
     /** As {@link #execute}, but assumes nothing, and reads no rows before the result is read. */
     public QueryResult prepare(SelectStatement statement, QueryContext context) {
         return new SelectStart(shards, Assumptions.none(shards), context).begin(statement);
+    }
+
+    /**
+     * Reads the stored rows of a statement that only names fields, measurements and a condition.
+     * Series come in any order, so no tags are planned and no groups are made.
+     *
+     * @param runs receives those of a series one after the other, in order of time
+     * @throws QueryException with InfluxDB's text
+     */
+    public void scan(SelectStatement statement, QueryContext context, Consumer<SeriesColumns> runs) {
+        try {
+            scan(statement, Assumptions.of(shards), context.part(), runs);
+        } catch (OutdatedPlanException e) {
+            scan(statement, Assumptions.none(shards), context.part(), runs);
+        }
+    }
+
+    private void scan(
+            SelectStatement statement,
+            Assumptions assumptions,
+            QueryContext attempt,
+            Consumer<SeriesColumns> runs) {
+        try (QueryMemory.Room room = attempt.room()) {
+            new SelectStart(shards, assumptions, attempt).scan(statement, runs);
+        }
     }
 
     /**

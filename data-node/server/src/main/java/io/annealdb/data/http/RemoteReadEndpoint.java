@@ -87,10 +87,9 @@ final class RemoteReadEndpoint implements Endpoint {
                             new DocumentBytes(() -> running.room().spill()));
             SortedSet<ShardId> incomplete = new TreeSet<>();
             for (SelectStatement statement : statements) {
-                try (StatementAnswer answer = executor.execute(statement, request, running)) {
-                    running.answered(series.add(answer));
-                    incomplete.addAll(answer.incomplete().keySet());
-                }
+                series.beginSelection();
+                incomplete.addAll(executor.scan(statement, request, running, series::add));
+                running.answered(series.endSelection());
             }
             if (!incomplete.isEmpty()) {
                 exchange.setHeader("X-Anneal-Incomplete", StatementRun.named(incomplete));

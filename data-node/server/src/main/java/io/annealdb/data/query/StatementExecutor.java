@@ -1,5 +1,8 @@
 package io.annealdb.data.query;
 
+import java.util.function.Consumer;
+import io.annealdb.query.QueryMemory;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.monitor.MonitorTables;
 import io.annealdb.data.peer.ImageSpread;
@@ -131,6 +134,20 @@ public final class StatementExecutor implements Statements {
     public StatementAnswer prepare(
             Statement statement, QueryRequest request, RunningQuery running) {
         return execute(statement, request, running, true);
+    }
+
+    @Override
+    public Set<ShardId> scan(
+            SelectStatement select,
+            QueryRequest request,
+            RunningQuery running,
+            Consumer<SeriesColumns> runs) {
+        ShardReadings readings = new ShardReadings(request, running, this::withNames);
+        QueryContext context = contextOf(request, readings);
+        try (QueryMemory.Room room = context.room()) {
+            new SelectExecutor(shards.readBy(readings)).scan(select, context, runs);
+            return readings.incomplete().keySet();
+        }
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.annealdb.data.query;
 
+import java.util.function.Consumer;
+import java.util.Set;
+import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.points.ShardId;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.ast.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +41,20 @@ public interface Statements {
     default StatementAnswer prepare(
             Statement statement, QueryRequest request, RunningQuery running) {
         return execute(statement, request, running);
+    }
+
+    /**
+     * As {@link io.annealdb.query.statement.SelectExecutor#scan}.
+     *
+     * @return the shards that no whole owner was read of
+     * @throws UnsupportedOperationException unless it serves the node's clients
+     */
+    default Set<ShardId> scan(
+            SelectStatement select,
+            QueryRequest request,
+            RunningQuery running,
+            Consumer<SeriesColumns> runs) {
+        throw new UnsupportedOperationException("no scans here: " + select);
     }
 
     /** Statements that were begun together. For one thread. */

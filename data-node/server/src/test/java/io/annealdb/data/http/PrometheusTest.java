@@ -1,5 +1,12 @@
 package io.annealdb.data.http;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.LongStream;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesColumns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -36,6 +43,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PrometheusTest {
+    private static final String SELECT_UP =
+            "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999";
+
     private static ServedApi api;
 
     @BeforeAll
@@ -205,38 +215,67 @@ class PrometheusTest {
                 out, compressor.compress(message, 0, message.length, out, 0, out.length));
     }
 
+    private static HttpResponse<byte[]> readUp(SeriesColumns... runs) {
+        api.scans.put(SELECT_UP, List.of(runs));
+        return post(
+                "/api/v1/prom/read?db=db", asked(matcher(Matcher.Kind.EQUAL, "__name__", "up")));
+    }
+
+    private static List<Series> seriesOf(HttpResponse<byte[]> reply) throws IOException {
+        return ReadResponse.parseFrom(unpacked(reply.body())).getResults(0).getSeriesList();
+    }
+
+    private static SeriesColumns run(String key, FieldType type, long[] times, long... bits) {
+        return new SeriesColumns(
+                SeriesKey.ofCanonical(key),
+                times,
+                new Column[] {new Column(type, bits, null, null)});
+    }
+
+    /** One each ms, the first ones before 1970. */
+    private static SeriesColumns samples(String job, int from, int to) {
+        return run(
+                "up,job=" + job,
+                FieldType.INTEGER,
+                LongStream.range(from, to).map(row -> (row - 5) * 1_000_000).toArray(),
+                LongStream.range(from, to).toArray());
+    }
+
     @Test
     void anAnswerOfSeveralPagesIsOneBlock() throws IOException {
         int rows = 15_000;
-        api.answers.put(
-                "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999 GROUP BY *",
-                () ->
-                        List.of(samples("a", rows), samples("none", 0), samples("b", rows))
-                                .iterator());
         HttpResponse<byte[]> reply =
-                post(
-                        "/api/v1/prom/read?db=db",
-                        asked(matcher(Matcher.Kind.EQUAL, "__name__", "up")));
+                readUp(samples("a", 0, 7), samples("a", 7, rows), samples("b", 0, rows));
         List<Sample> expected =
                 IntStream.range(0, rows)
                         .mapToObj(
                                 row -> Sample.newBuilder().setTimeMs(row - 5).setValue(row).build())
                         .toList();
-        assertThat(ReadResponse.parseFrom(unpacked(reply.body())).getResults(0).getSeriesList())
+        assertThat(seriesOf(reply))
                 .extracting(Series::getSamplesList)
                 .containsExactly(expected, expected);
     }
 
-    /** One each ms, the first ones before 1970. */
-    private static ResultSeries samples(String job, int rows) {
-        return new ResultSeries(
-                "up",
-                Map.of("job", job),
-                List.of("time", "value"),
-                true,
-                IntStream.range(0, rows)
-                        .mapToObj(row -> new Object[] {(row - 5) * 1_000_000L, (double) row})
-                        .iterator());
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    up                           | __name__:up
+                    up,Zone=b                    | Zone:b;__name__:up
+                    up,job=a                     | __name__:up;job:a
+                    up,Zone=b,__name__=x,job=a   | Zone:b;__name__:x;job:a
+                    up,__name=a,__name__2=b      | __name:a;__name__:up;__name__2:b
+                    up,job=a,job=b               | __name__:up;job:b
+                    up,job=a=b                   | __name__:up;job:a=b
+                    u\\ p,Z\\,=a\\=b,job=c\\d | Z,:a=b;__name__:u p;job:c\\d
+                    up,__name__=x,ü=é            | __name__:x;ü:é
+                    """)
+    void labelsAreTheTagsAndTheMetricSortedByName(String key, String labels) throws IOException {
+        Series series = seriesOf(readUp(run(key, FieldType.INTEGER, new long[1], 1))).get(0);
+        assertThat(series.getLabelsList())
+                .extracting(label -> label.getName() + ":" + label.getValue())
+                .containsExactly(labels.split(";"));
     }
 
     @Test
@@ -253,34 +292,24 @@ class PrometheusTest {
                 .containsExactly(
                         "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999"
                                 + " AND job::tag != 'a' AND host::tag =~ /^(?:a|b)$/"
-                                + " AND zone::tag !~ /^(?:c.*)$/ GROUP BY *",
+                                + " AND zone::tag !~ /^(?:c.*)$/",
                         "SELECT value FROM /^(?:u.)$/ WHERE time >= 1000000 AND time <= 2999999"
-                                + " AND _name =~ /^(?:u.)$/ GROUP BY *");
+                                + " AND _name =~ /^(?:u.)$/");
     }
 
     @Test
-    void anAnswerIsSeriesOfSamplesWithSortedLabels() throws IOException {
-        String select = "SELECT value FROM up WHERE time >= 1000000 AND time <= 2999999 GROUP BY *";
-        api.answers.put(
-                select,
-                () ->
-                        List.of(
-                                        new ResultSeries(
-                                                "up",
-                                                Map.of("job", "a", "Zone", "b", "empty", ""),
-                                                List.of("time", "value"),
-                                                true,
-                                                List.of(
-                                                                new Object[] {1_000_000L, 1.0},
-                                                                new Object[] {1_999_999L, 2L},
-                                                                new Object[] {2_000_000L, "text"})
-                                                        .iterator()))
-                                .iterator());
-        api.lacks(select, 7, "it is away");
+    void anAnswerHasTheLastFiniteNumberOfEachMillisecond() throws IOException {
+        String key = "up,Zone=b,job=a";
+        long one = Double.doubleToLongBits(1);
+        long infinity = Double.doubleToLongBits(Double.POSITIVE_INFINITY);
+        api.lacks(SELECT_UP, 7, "it is away");
         HttpResponse<byte[]> reply =
-                post(
-                        "/api/v1/prom/read?db=db",
-                        asked(matcher(Matcher.Kind.EQUAL, "__name__", "up")));
+                readUp(
+                        run("up,job=0", FieldType.FLOAT, new long[] {1_000_000}, infinity),
+                        run(key, FieldType.FLOAT, new long[] {1_000_000, 1_000_001}, one, one),
+                        run(key, FieldType.INTEGER, new long[] {1_999_998}, 2),
+                        run(key, FieldType.FLOAT, new long[] {1_999_999}, infinity),
+                        run(key, FieldType.BOOLEAN, new long[] {2_000_000}, 1));
         assertThat(reply.statusCode()).isEqualTo(200);
         assertThat(reply.headers().firstValue("Content-Encoding")).contains("snappy");
         assertThat(reply.headers().firstValue("Content-Type")).contains("application/x-protobuf");

@@ -1,5 +1,8 @@
 package io.annealdb.data.http;
 
+import java.util.function.Consumer;
+import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.points.SeriesColumns;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.account.AccountSettings;
 import io.annealdb.data.account.Accounts;
@@ -84,6 +87,7 @@ final class ServedApi
     final List<String> executed = new CopyOnWriteArrayList<>();
     final List<QueryRequest> requests = new CopyOnWriteArrayList<>();
     final Map<String, Supplier<Iterator<ResultSeries>>> answers = new LinkedHashMap<>();
+    final Map<String, List<SeriesColumns>> scans = new LinkedHashMap<>();
     final Map<String, SortedMap<ShardId, String>> incomplete = new LinkedHashMap<>();
     final MetricRegistry metrics = new MetricRegistry();
 
@@ -228,6 +232,7 @@ final class ServedApi
         executed.clear();
         requests.clear();
         answers.clear();
+        scans.clear();
         incomplete.clear();
         outcome = new WriteOutcome.Written(List.of(), 0);
         tooManyQueries = false;
@@ -441,6 +446,18 @@ final class ServedApi
                 closed = true;
             }
         };
+    }
+
+    @Override
+    public synchronized Set<ShardId> scan(
+            SelectStatement select,
+            QueryRequest request,
+            RunningQuery running,
+            Consumer<SeriesColumns> runs) {
+        String text = select.toString();
+        executed.add(text);
+        scans.getOrDefault(text, List.of()).forEach(runs);
+        return incomplete.getOrDefault(text, new TreeMap<>()).keySet();
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Arrays;
 final class FastSeries {
     static final int LABEL = delimited(Series.LABELS_FIELD_NUMBER);
     static final int SAMPLE = delimited(Series.SAMPLES_FIELD_NUMBER);
-    private static final int LABEL_NAME = delimited(Label.NAME_FIELD_NUMBER);
-    private static final int LABEL_VALUE = delimited(Label.VALUE_FIELD_NUMBER);
+    static final int LABEL_NAME = delimited(Label.NAME_FIELD_NUMBER);
+    static final int LABEL_VALUE = delimited(Label.VALUE_FIELD_NUMBER);
     static final int VALUE = WireCursor.tag(Sample.VALUE_FIELD_NUMBER, WireFormat.WIRETYPE_FIXED64);
     static final int TIME = WireCursor.tag(Sample.TIME_MS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
 

@@ -12,7 +12,7 @@ import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
 import java.util.List;
 
-/** Selections to statements: {@code SELECT value FROM metric WHERE labels, time GROUP BY *}. */
+/** Selections to statements: {@code SELECT value FROM metric WHERE labels, time}. */
 public final class RemoteRead {
     private static final long NS_PER_MS = 1_000_000;
 
@@ -69,7 +69,7 @@ public final class RemoteRead {
                         new Source.Measurement(
                                 null, null, metric, metric == null ? metrics : null)),
                 condition,
-                List.of(new Expr.Wildcard(null)),
+                List.of(),
                 new Fill.Null(),
                 true,
                 false,

@@ -1,5 +1,10 @@
 package io.annealdb.data.http.prometheus;
 
+import com.google.protobuf.CodedOutputStream;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.SeriesKey;
 import com.google.protobuf.WireFormat;
 import io.annealdb.data.http.answer.DocumentBytes;
 import io.annealdb.points.FieldType;
@@ -33,22 +38,21 @@ public final class RemoteSeries {
     private static final int VARINT_BITS = 7;
     private static final int VARINT_MORE = 1 << VARINT_BITS;
 
-    private static final int BLOCK_ROWS = 1_024;
-
-    /** A block takes heap for as many rows as are asked for, and most series may be short. */
-    private static final int FIRST_BLOCK_ROWS = 32;
-
-    private static final int SAMPLE_BYTES_MAX = 32;
-
     private final long bytesMax;
     private final DocumentBytes bytes;
-    private final ByteBuffer scratch =
-            ByteBuffer.allocate(SAMPLE_BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
+    private final KeyLabels labels = new KeyLabels();
+    private final ByteWriter samples = new ByteWriter(256); // of the run at hand
 
-    // Of the series that is added: its samples, and the time and the offset of the last.
-    private long count;
+    // The offsets at which the contents of the open messages begin.
+    private int selectionOffset;
+    private int seriesOffset;
+
+    private long count; // of the selection's samples
+    private SeriesKey series; // null before the first sample of a selection
+
+    // The last sample of the series. It is not written yet: another of its ms may follow.
     private long lastTime;
-    private int lastOffset;
+    private double lastValue;
 
     /**
      * @param bytesMax of the response before it is packed, about
@@ -58,113 +62,82 @@ public final class RemoteSeries {
         this.bytes = bytes;
     }
 
+    /** Begins the answer to the next selection. */
+    public void beginSelection() {
+        selectionOffset = beginMessage(ReadResponse.RESULTS_FIELD_NUMBER);
+        count = 0;
+    }
+
     /**
-     * Adds what the next selection answers. Values that are no numbers are left out; of several in
-     * one ms the last counts.
+     * Adds the values of a run's first column. Those that are no finite numbers are left out; of
+     * several in one ms the last counts.
      *
-     * @return how many there are
+     * @param run those of a series follow one another, in order of time
      * @throws MessageTooLargeException if there is more than a response may hold
      */
-    public long add(Iterator<ResultSeries> answer) {
-        long samples = 0;
-        int selected = beginMessage(ReadResponse.RESULTS_FIELD_NUMBER);
-        while (answer.hasNext()) {
-            int before = bytes.size();
-            int series = beginMessage(SelectedSeries.SERIES_FIELD_NUMBER);
-            ResultSeries next = answer.next();
-            addLabels(next);
-            long own = addSamples(next.rows());
-            if (own > 0) {
-                endMessage(series);
-            } else {
-                bytes.truncate(before);
-            }
-            samples += own;
+    public void add(SeriesColumns run) {
+        Column column = run.columns()[0];
+        if (column.type() == null || !column.type().numeric()) {
+            return;
         }
-        endMessage(selected);
-        return samples;
+        boolean floats = column.type() == FieldType.FLOAT;
+        boolean begun = run.series().equals(series);
+        for (int row = 0; row < run.size(); row++) {
+            long bits = column.bits()[row];
+            double value = floats ? Double.longBitsToDouble(bits) : bits;
+            if (!column.has(row) || !Double.isFinite(value)) {
+                continue;
+            }
+            long time = Math.floorDiv(run.times()[row], NS_PER_MS);
+            if (!begun) {
+                beginSeries(run.series());
+                begun = true;
+            } else if (time != lastTime) {
+                putLastSample();
+            }
+            lastTime = time;
+            lastValue = value;
+        }
+        flushSamples();
     }
 
-    private void addLabels(ResultSeries series) {
-        Map<String, String> labels = new TreeMap<>(series.tags());
-        labels.putIfAbsent(RemoteWrite.METRIC, series.name());
-        labels.replace(RemoteWrite.METRIC, "", series.name());
-        labels.forEach(
-                (name, value) -> {
-                    if (!value.isEmpty()) {
-                        byte[] label =
-                                Label.newBuilder()
-                                        .setName(name)
-                                        .setValue(value)
-                                        .build()
-                                        .toByteArray();
-                        scratch.clear().put((byte) FastSeries.LABEL);
-                        putVarint(label.length);
-                        bytes.put(scratch.array(), scratch.position());
-                        bytes.put(label);
-                    }
-                });
-    }
-
-    private long addSamples(Iterator<Object[]> rows) {
-        count = 0;
-        while (rows.hasNext()) {
-            if (rows instanceof StoredRows stored) {
-                addSamples(stored.nextBlock((int) Math.min(BLOCK_ROWS, FIRST_BLOCK_ROWS + count)));
-            } else {
-                Object[] row = rows.next();
-                if (row[1] instanceof Number value) {
-                    addSample((Long) row[0], value.doubleValue());
-                }
-            }
-        }
+    /** Returns how many samples it has. */
+    public long endSelection() {
+        endSeries();
+        endMessage(selectionOffset);
         return count;
     }
 
-    private void addSamples(RowBlock block) {
-        for (int i = 0; i < block.size(); i++) {
-            StoredRun run = block.runs()[i];
-            StoredColumns columns = run.columns();
-            if (columns.tags()[0] != null
-                    || columns.places()[0] < 0
-                    || !columns.types()[0].numeric()) {
-                continue;
-            }
-            int row = block.places()[i];
-            int index = row * run.width() + columns.places()[0];
-            if (run.present() == null || run.present()[index]) {
-                long bits = run.bits()[index];
-                addSample(
-                        run.times()[row],
-                        columns.types()[0] == FieldType.FLOAT
-                                ? Double.longBitsToDouble(bits)
-                                : bits);
-            }
+    private void beginSeries(SeriesKey next) {
+        endSeries();
+        series = next;
+        seriesOffset = beginMessage(SelectedSeries.SERIES_FIELD_NUMBER);
+        ByteWriter text = labels.of(next);
+        bytes.put(text.array(), text.size());
+    }
+
+    private void endSeries() {
+        if (series != null) {
+            putLastSample();
+            flushSamples();
+            endMessage(seriesOffset);
+            series = null;
         }
     }
 
-    private void addSample(long ns, double value) {
-        if (!Double.isFinite(value)) {
-            return;
-        }
-        long time = Math.floorDiv(ns, NS_PER_MS);
-        if (count > 0 && time == lastTime) {
-            bytes.truncate(lastOffset);
-        } else {
-            count++;
-        }
-        lastOffset = bytes.size();
-        lastTime = time;
-        putSample(value, time);
+    private void putLastSample() {
+        samples.writeByte(FastSeries.SAMPLE);
+        samples.writeByte(2 + Double.BYTES + CodedOutputStream.computeInt64SizeNoTag(lastTime));
+        samples.writeByte(FastSeries.VALUE);
+        samples.writeLong(Double.doubleToRawLongBits(lastValue));
+        samples.writeByte(FastSeries.TIME);
+        samples.writeUnsigned(lastTime);
+        count++;
     }
 
-    private void putSample(double value, long time) {
-        scratch.clear().put((byte) FastSeries.SAMPLE).put((byte) 0);
-        int content = scratch.position();
-        scratch.put((byte) FastSeries.VALUE).putDouble(value).put((byte) FastSeries.TIME);
-        putVarint(time);
-        scratch.put(content - 1, (byte) (scratch.position() - content));
-        bytes.put(scratch.array(), scratch.position());
+    private void flushSamples() {
+        bytes.put(samples.array(), samples.size());
+        samples.clear();
         if (bytes.size() > bytesMax) {
             throw new MessageTooLargeException();
         }
@@ -187,14 +160,6 @@ public final class RemoteSeries {
                     content - LENGTH_BYTES + at,
                     length >>> VARINT_BITS * at & VARINT_MORE - 1 | more);
         }
-    }
-
-    private void putVarint(long value) {
-        long rest = value;
-        for (; rest >>> VARINT_BITS != 0; rest >>>= VARINT_BITS) {
-            scratch.put((byte) (rest | VARINT_MORE));
-        }
-        scratch.put((byte) rest);
     }
 
     /** Writes the response, packed. */

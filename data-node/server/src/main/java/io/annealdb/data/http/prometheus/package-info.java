@@ -4,7 +4,7 @@
  *
  * <pre>
  *   write: {@link RemoteWrite} ─▶ rows: metric = measurement, labels = tags, field {@code value}
- *   read:  {@link RemoteRead} ─▶ SELECT value … GROUP BY * ─▶ {@link RemoteSeries} ─▶ message
+ *   read:  {@link RemoteRead} ─▶ SELECT value …, read series by series ─▶ {@link RemoteSeries} ─▶ message
  *   {@link SnappyBlock} packs and unpacks both
  * </pre>
  */

@@ -48,7 +48,9 @@ final class GroupText {
         if (end + END_BYTES > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * (end + END_BYTES));
         }
-        System.arraycopy(source, from, bytes, length, to - from);
+        if (to > from) { // most tags of GROUP BY * are those of other measurements
+            System.arraycopy(source, from, bytes, length, to - from);
+        }
         bytes[end] = 0;
         bytes[end + 1] = 0;
         length = end + END_BYTES;

@@ -34,6 +34,7 @@ final class SpilledHeads implements SortedGroups {
     private final class Chunk {
         private final SpilledRuns.Reader reader;
         private final int number;
+        private SeriesKey series;
         private GroupKey group;
 
         Chunk(SpilledBlocks runs, int number) {
@@ -44,7 +45,10 @@ final class SpilledHeads implements SortedGroups {
         /** Queues it at its next run, if it has one. */
         void advance(PriorityQueue<Chunk> queue) {
             if (reader.advance()) {
-                group = groupOf.apply(reader.run().series());
+                if (!reader.run().series().equals(series)) { // each shard has a run of it
+                    series = reader.run().series();
+                    group = groupOf.apply(series);
+                }
                 queue.add(this);
             }
         }

@@ -3,7 +3,7 @@ package io.annealdb.query;
 /**
  * What one SELECT may cost; 0 means unbounded.
  *
- * @param maxSelectPoint points read
+ * @param maxSelectPoint stored rows that are read and meet the condition
  * @param maxSelectSeries series read
  * @param maxSelectBuckets time buckets of one series of the answer
  */

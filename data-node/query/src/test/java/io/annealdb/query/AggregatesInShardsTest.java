@@ -14,9 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * selector. The answer is the one computed from the rows, however series are spread over shards.
  */
 class AggregatesInShardsTest {
-    /** A limit on points has each row counted, so all rows come to the statement. */
-    private static final QueryLimits FROM_ROWS = new QueryLimits(Long.MAX_VALUE, 0, 0);
-
     /** Few values and times, so that many points are equal in both. */
     private static FakeCluster cluster(int shards) {
         FakeCluster cluster = new FakeCluster(100, shards, 4).create("db");
@@ -61,7 +58,7 @@ class AggregatesInShardsTest {
             })
     void theAnswerIsThatOfTheRows(String statement) {
         FakeCluster rows = cluster(1);
-        String expected = Answer.of(rows, statement, FROM_ROWS);
+        String expected = Answer.fromRows(rows, statement);
         assertThat(expected).contains(" | ");
         assertThat(rows.totals()).isZero();
         for (int shards = 1; shards <= 3; shards++) {

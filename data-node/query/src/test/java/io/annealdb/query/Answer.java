@@ -1,5 +1,7 @@
 package io.annealdb.query;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
@@ -44,6 +46,16 @@ final class Answer {
         } catch (QueryException | ParseException e) {
             return "! " + e.getMessage();
         }
+    }
+
+    /**
+     * Computed from the rows in one pass: what reads {@code m} gets a condition that always holds,
+     * and is too deep to be sent to shards.
+     */
+    static String fromRows(FakeCluster cluster, String statement) {
+        String always = " WHERE " + "(i = 7 OR (h != 'x' AND ".repeat(100) + "h != 'y'" + "))".repeat(100);
+        Matcher from = Pattern.compile("(FROM m\\b(?:, \\w+)*)( WHERE)?").matcher(statement);
+        return of(cluster, from.replaceAll(m -> "$1" + always + (m.group(2) == null ? "" : " AND")));
     }
 
     /** Not read again in blocks: for tests that count what the shards are asked. */

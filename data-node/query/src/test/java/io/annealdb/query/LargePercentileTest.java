@@ -14,9 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A percentile of many rows is found in two passes, and is the point that one pass finds. */
 @Tag("long")
 class LargePercentileTest {
-    /** Rows that are counted are read once. */
-    private static final QueryLimits ONE_PASS = new QueryLimits(Long.MAX_VALUE, 0, 0);
-
     private static final int ROWS = 80_000;
     private static final int HOSTS = 40;
     private static final FakeCluster CLUSTER = cluster();
@@ -65,7 +62,7 @@ class LargePercentileTest {
         String found = answer(statement, 400_000);
 
         assertThat(CLUSTER.totals()).as("owners have counted values").isGreaterThan(totals);
-        assertThat(found).contains(" | ").isEqualTo(Answer.of(CLUSTER, statement, ONE_PASS));
+        assertThat(found).contains(" | ").isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 
     @Test
@@ -84,17 +81,31 @@ class LargePercentileTest {
     }
 
     @Test
+    void eachRowCountsOnceTowardsTheLimit() {
+        String statement = "SELECT percentile(f, 95) FROM m GROUP BY z";
+        QueryLimits all = new QueryLimits(ROWS, 0, 0);
+        QueryLimits fewer = new QueryLimits(ROWS - 1, 0, 0);
+
+        for (long share : new long[] {400_000, 10_000}) {
+            assertThat(LittleMemory.answer(CLUSTER, statement, all, 1 << 26, share, folder))
+                    .isEqualTo(answer(statement, share));
+            assertThat(LittleMemory.answer(CLUSTER, statement, fewer, 1 << 26, share, folder))
+                    .contains("max-select-point");
+        }
+    }
+
+    @Test
     void theSameCallInTwoSpellingsIsNotAlone() {
         String statement = "SELECT percentile(i, 50), percentile(i, 50.0) FROM m";
 
-        assertThat(answer(statement, 400_000)).isEqualTo(Answer.of(CLUSTER, statement, ONE_PASS));
+        assertThat(answer(statement, 400_000)).isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 
     @Test
     void groupsThatMemoryHasNoRoomForAreReadInOnePass() {
         String statement = "SELECT percentile(i, 90) FROM m GROUP BY h";
 
-        assertThat(answer(statement, 30_000)).isEqualTo(Answer.of(CLUSTER, statement, ONE_PASS));
+        assertThat(answer(statement, 30_000)).isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 
     @Test
@@ -121,6 +132,6 @@ class LargePercentileTest {
 
         assertThat(Answer.of(CLUSTER, statement, context))
                 .endsWith(" 19")
-                .isEqualTo(Answer.of(CLUSTER, statement, ONE_PASS));
+                .isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 }

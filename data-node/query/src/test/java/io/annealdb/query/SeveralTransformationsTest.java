@@ -56,16 +56,9 @@ class SeveralTransformationsTest {
         for (int time = 0; time < 1_000; time++) {
             cluster.write("db", "m a=" + (time % 400 < 3 ? 1 : 0) + " " + time);
         }
-        // The budget counts the rows that are looked at.
-        QueryLimits limits = new QueryLimits(200, 0, 0);
-        assertThat(
-                        Answer.of(
-                                cluster,
-                                "SELECT elapsed(a) FROM m WHERE a > 0 LIMIT 1 OFFSET 1",
-                                limits))
+        assertThat(Answer.once(cluster, "SELECT elapsed(a) FROM m WHERE a > 0 LIMIT 1 OFFSET 1"))
                 .isEqualTo("m | time elapsed | 2 1");
-        assertThat(Answer.of(cluster, "SELECT elapsed(a) FROM m WHERE a > 0 LIMIT 3", limits))
-                .startsWith("! max-select-point");
+        assertThat(cluster.rowsScanned()).isLessThan(200);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  * @param beside the columns that are shown of the points that a selector picks
  * @param filter which rows count
  * @param subquery whose columns the calls and the filter read; empty if they read stored fields
+ * @param rowsMax of the statement; unless it is 0, totals are sent with the number of their rows
  */
 public record Aggregation(
         List<String> tags,
@@ -31,7 +32,8 @@ public record Aggregation(
         ReadTimes times,
         List<ColumnRef> beside,
         RowFilter filter,
-        Optional<Projection> subquery) {
+        Optional<Projection> subquery,
+        long rowsMax) {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
@@ -48,17 +50,22 @@ public record Aggregation(
 
     /** Of all rows, and with nothing beside the calls. */
     public Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
-        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty());
+        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty(), 0);
     }
 
     /** The same as a shard computes it, where no rows are looked at by whoever merges. */
     public Aggregation with(List<ColumnRef> columns, RowFilter rows) {
-        return new Aggregation(tags, calls, times, columns, rows, subquery);
+        return new Aggregation(tags, calls, times, columns, rows, subquery, rowsMax);
     }
 
     /** The same of the rows of a subquery. */
     public Aggregation over(Projection rows) {
-        return new Aggregation(tags, calls, times, beside, filter, Optional.of(rows));
+        return new Aggregation(tags, calls, times, beside, filter, Optional.of(rows), rowsMax);
+    }
+
+    /** The same under a limit on rows. */
+    Aggregation countingTo(long limit) {
+        return new Aggregation(tags, calls, times, beside, filter, subquery, limit);
     }
 
     /** Whether it takes a look at a stored row to know if it counts. */
@@ -149,6 +156,11 @@ public record Aggregation(
     }
 
     /** Whether nodes of all releases compute it. */
+    public boolean isKnownToAllReleases() {
+        return isBasic() && rowsMax == 0;
+    }
+
+    /** Whether it has only portable calls, of all stored rows of one range of time. */
     public boolean isBasic() {
         return beside.isEmpty() && !filtersRows() && portable() && hasOneLookback();
     }

@@ -18,21 +18,26 @@ import java.util.Optional;
 /**
  * An {@link Aggregation} as bytes. One that is not basic has a second part, which a node of an
  * earlier release rejects as malformed: so it never answers without the filter, or without the
- * subquery of the third part, or its calls of the fourth. The same goes for the mark, which it
+ * subquery of the third part, or its calls of the fourth. The same goes for the marks, which it
  * takes for a number of tags.
  *
  * <pre>
- *   [ mark, lookback of each call ]
+ *   [ mark, limit on rows ] [ mark, lookback of each call ]
  *   tags, calls, times [ parameter and tags of each call, columns beside, filter [ subquery [ calls ] ] ]
  * </pre>
  */
 final class AggregationCodec {
     private static final long LOOKBACKS_MARK = Integer.MAX_VALUE;
+    private static final long ROWS_MARK = LOOKBACKS_MARK - 1;
 
     private AggregationCodec() {}
 
     static byte[] encode(Aggregation what) {
         ByteWriter out = new ByteWriter(256);
+        if (what.rowsMax() > 0) {
+            out.writeUnsigned(ROWS_MARK);
+            out.writeUnsigned(what.rowsMax());
+        }
         if (!what.hasOneLookback()) {
             long most = what.times().boundedLookback();
             out.writeUnsigned(LOOKBACKS_MARK);
@@ -107,9 +112,8 @@ final class AggregationCodec {
     static Aggregation decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes, 0, bytes.length);
         try {
-            boolean marked =
-                    new ByteReader(bytes, 0, bytes.length).readUnsigned() == LOOKBACKS_MARK;
-            in.skipNumbers(marked ? 1 : 0);
+            long rowsMax = skipsMark(ROWS_MARK, bytes, in) ? in.readUnsigned() : 0;
+            boolean marked = skipsMark(LOOKBACKS_MARK, bytes, in);
             Aggregation decoded =
                     basic(in, marked ? FilterCodec.list(in, in::readUnsigned) : List.of());
             if (in.remaining() > 0) {
@@ -119,10 +123,17 @@ final class AggregationCodec {
             if (!decoded.canBeSent()) {
                 throw new MalformedException("an aggregate that this node cannot compute");
             }
-            return decoded;
+            return decoded.countingTo(rowsMax);
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new MalformedException("no aggregate: " + e.getMessage());
         }
+    }
+
+    /** Reads a mark if it comes next. */
+    private static boolean skipsMark(long mark, byte[] bytes, ByteReader in) {
+        boolean found = new ByteReader(bytes, in.position(), bytes.length).readUnsigned() == mark;
+        in.skipNumbers(found ? 1 : 0);
+        return found;
     }
 
     private record Call(String function, String field, FieldType type) {
@@ -182,7 +193,7 @@ final class AggregationCodec {
                 basic.times(),
                 FilterCodec.list(in, () -> column(in)),
                 FilterCodec.filter(in),
-                in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty());
+                in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty(), 0);
     }
 
     private static Projection projection(ByteReader in) {

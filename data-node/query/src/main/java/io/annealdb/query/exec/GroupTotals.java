@@ -38,6 +38,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private final Aggregation what;
     private final PickedRow beside;
     private final boolean takesSummaries;
+    private final boolean needsOneRow; // of a series
     private final boolean closed;
     private final boolean ascending;
     private final Holding holding;
@@ -51,6 +52,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private GroupText text;
     private SeriesKey series; // whose rows came last, and its group
     private int ofSeries;
+    private long rows;
 
     /** Of all groups that have rows. */
     public GroupTotals(Aggregation what, Holding holding) {
@@ -73,6 +75,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.what = what;
         this.beside = beside;
         this.takesSummaries = what.takesSummaries();
+        this.needsOneRow = what.edge() != Edge.NONE;
         this.closed = wanted != null;
         this.ascending = ascending;
         if (closed) {
@@ -100,6 +103,19 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return runs == null && (groups == null || groups.size() == 0);
     }
 
+    /**
+     * How many stored rows a shard has put into these; of another node only under a {@link
+     * Aggregation#rowsMax}. A run counts as one row where only its first or last matters.
+     */
+    public long rows() {
+        return rows;
+    }
+
+    /** In place of those that were taken: these were the results of a subquery. */
+    void setRows(long stored) {
+        rows = stored;
+    }
+
     @Override
     public boolean takes(SeriesSummary run) {
         if (!takesSummaries) {
@@ -107,6 +123,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         }
         int group = group(run.series());
         boolean taken = groups().takes(group, run, reader());
+        if (taken) {
+            rows += needsOneRow ? 1 : run.rows();
+        }
         noticeFilled(group);
         return taken;
     }
@@ -124,6 +143,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (counted.size() > 0) {
             int group = group(counted.series());
             groups().add(group, counted);
+            rows += needsOneRow ? 1 : counted.size();
             noticeFilled(group);
         }
     }
@@ -140,6 +160,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
             return false;
         }
         add(read);
+        rows++;
         return true;
     }
 
@@ -229,6 +250,11 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return group < 0 && !closed ? groups().numbers().of(text.key()) : group;
     }
 
+    /** Whether they have more rows than their statement may read. */
+    public boolean exceedLimit() {
+        return what.rowsMax() > 0 && rows > what.rowsMax();
+    }
+
     /** Whether others can be merged into these without anything going through the disk. */
     public boolean hasRoomFor(GroupTotals others) {
         return runs == null
@@ -239,6 +265,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /** Takes in what other rows come to, and closes that. */
     public void merge(GroupTotals others) {
         try (others) {
+            rows += others.rows;
             if (others.isEmpty()) {
                 return;
             }
@@ -416,9 +443,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 if (!hasNext()) {
                     throw new NoSuchElementException("no more groups");
                 }
-                begun = true;
                 holding.accept(0);
                 ByteWriter out = new ByteWriter(1 << 12);
+                if (what.rowsMax() > 0) {
+                    out.writeUnsigned(begun ? 0 : rows);
+                }
+                begun = true;
                 while (hasNext() && out.size() < partBytes) {
                     if (!rest.hasNext()) {
                         int group = numbers.next();
@@ -447,6 +477,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public static GroupTotals decode(Aggregation what, byte[] bytes) {
         ByteReader in = new ByteReader(bytes, 0, bytes.length);
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
+        totals.rows = what.rowsMax() > 0 ? in.readUnsigned() : 0;
         ByteWriter text = new ByteWriter(64);
         while (in.readByte() == 1) {
             GroupKey key = GroupKey.read(in, what.tags(), text);

@@ -22,6 +22,7 @@ public final class OpenShards implements AutoCloseable {
     private final ShardCatalog catalog;
     private final Assumptions assumptions;
     private final ReadsAhead reads;
+    private final PointBudget budget;
     private final QueryContext context;
     private final long minTime;
     private final long maxTime;
@@ -35,6 +36,7 @@ public final class OpenShards implements AutoCloseable {
         this(
                 catalog,
                 new ReadsAhead(Assumptions.none(catalog), new ReadBudget(context.room())),
+                new PointBudget(0),
                 context,
                 minTime,
                 maxTime);
@@ -47,15 +49,22 @@ public final class OpenShards implements AutoCloseable {
     public OpenShards(
             ShardCatalog catalog,
             ReadsAhead reads,
+            PointBudget budget,
             QueryContext context,
             long minTime,
             long maxTime) {
         this.catalog = catalog;
         this.assumptions = reads.assumptions();
         this.reads = reads;
+        this.budget = budget;
         this.context = context;
         this.minTime = minTime;
         this.maxTime = maxTime;
+    }
+
+    /** That of the statement. */
+    public PointBudget budget() {
+        return budget;
     }
 
     /** The shards of a source; its own database and policy win over the request's. */

@@ -507,6 +507,7 @@ public sealed interface Question<A> {
                     new SeriesResults(what.innerCalls().orElseThrow(), holding, totals::take);
             reading.accept(results);
             results.end();
+            totals.setRows(results.storedRows());
             return totals;
         }
 

@@ -41,6 +41,7 @@ final class SeriesResults implements RowSink {
     private SeriesKey series; // null before the first, and at the end
     private GroupStates states; // null without aggregates
     private int group; // of the series in these
+    private long storedRows;
 
     /**
      * @param results takes runs with a column for each call; rows may have no value at all
@@ -81,7 +82,9 @@ final class SeriesResults implements RowSink {
             return false;
         }
         enter(run.series());
-        return states.takes(group, cutter.bucket(run.minTime()), run, reader);
+        boolean taken = states.takes(group, cutter.bucket(run.minTime()), run, reader);
+        storedRows += taken ? run.rows() : 0;
+        return taken;
     }
 
     @Override
@@ -98,6 +101,7 @@ final class SeriesResults implements RowSink {
         holding.accept(0);
         enter(run.series());
         SeriesColumns rows = what.filter().counted(reader.read(run), false);
+        storedRows += rows.size();
         if (aggregation == null) {
             give(rows);
         } else {
@@ -118,6 +122,11 @@ final class SeriesResults implements RowSink {
             states.reserveMore(2 * SHARED_BUCKETS_MAX);
             group = 0;
         }
+    }
+
+    /** How many have met the condition. */
+    long storedRows() {
+        return storedRows;
     }
 
     /** Hands on what is left. */

@@ -106,8 +106,10 @@ public final class GroupHeads {
     }
 
     private Optional<SortedGroups> readGroups() {
+        long counted = reads.isEmpty() ? 0 : reads.get(0).budget().mark();
         for (MeasurementRead read : reads) {
             if (!takeAll(read)) {
+                read.budget().rewind(counted);
                 held = null; // its memory is needed to list the groups
                 context.room().close();
                 return Optional.empty();

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
@@ -48,7 +49,7 @@ public final class MeasurementRead {
     private final SeriesFilter filter;
     private List<FieldRange> ranges;
     private final CompiledSelect select;
-    private final Budget budget;
+    private final PointBudget budget;
     private List<ColumnReader.Wanted> wanted = List.of();
     private RowFilter rows = RowFilter.NONE;
     private ColumnReader reader;
@@ -71,16 +72,12 @@ public final class MeasurementRead {
             FoundMeasurement found,
             Map<String, FieldType> fieldsOfStatement,
             CompiledSelect select,
-            Budget budget) {
+            PointBudget budget) {
         this.found = found;
         this.names = Set.of(found.name());
         this.filter = SeriesFilter.of(select.condition(), fieldsOfStatement::containsKey);
         this.fieldsOfStatement = fieldsOfStatement;
-        // What the budget counts includes rows that do not count.
-        this.ranges =
-                budget.limited()
-                        ? List.of()
-                        : FieldRanges.of(select.condition(), fieldsOfStatement);
+        this.ranges = FieldRanges.of(select.condition(), fieldsOfStatement);
         this.select = select;
         this.budget = budget;
     }
@@ -268,7 +265,7 @@ public final class MeasurementRead {
 
     /** Whether every row of {@link #series} in the time range counts, and none needs a look. */
     public boolean everyRowCounts() {
-        return filter.exact() && !budget.limited() && !found.subquery();
+        return filter.exact() && !found.subquery();
     }
 
     /** Whether shards count just the rows that are shown, and so can stop at a limit. */
@@ -291,9 +288,14 @@ public final class MeasurementRead {
         return found.subquery() && !found.subqueryTags().isEmpty();
     }
 
-    /** Whether rows may be read twice: a subquery would be run again, a budget would count them. */
+    /** Whether rows may be read twice: a subquery would be run again. */
     public boolean rereadable() {
-        return !budget.limited() && !found.subquery();
+        return !found.subquery();
+    }
+
+    /** That of the statement, in which its scans count. */
+    public PointBudget budget() {
+        return budget;
     }
 
     /** Series of which a row may count. */
@@ -483,8 +485,8 @@ public final class MeasurementRead {
                 endingWith(context, source.apply(scan)),
                 scanned -> {
                     context.checkCancelled();
-                    budget.points(scanned.size());
                     SeriesColumns counted = rows.counted(reader.read(scanned), everyRow);
+                    budget.add(found.subquery() ? 0 : counted.size());
                     return counted.size() == 0 ? null : counted;
                 });
     }
@@ -524,30 +526,5 @@ public final class MeasurementRead {
         return Iterables.all(shards, shard -> shard.isWithin(minTime, maxTime))
                 ? question
                 : new Question.InTime<>(question, minTime, maxTime, true);
-    }
-
-    /** What a statement may still read. */
-    public static final class Budget {
-        private final long pointsMax;
-        private long points;
-
-        /**
-         * @param pointsMax 0 for any number
-         */
-        public Budget(long pointsMax) {
-            this.pointsMax = pointsMax;
-        }
-
-        boolean limited() {
-            return pointsMax > 0;
-        }
-
-        void points(long count) {
-            points += count;
-            if (pointsMax > 0 && points > pointsMax) {
-                throw QueryException.overLimit(
-                        "max-select-point limit exceeed: (" + points + "/" + pointsMax + ")");
-            }
-        }
     }
 }

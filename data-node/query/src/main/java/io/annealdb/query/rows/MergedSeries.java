@@ -114,6 +114,7 @@ public final class MergedSeries implements OrderedRows {
         List<SeriesGroups.Part> inSlice = Each.filter(parts, this::mayBeInSlice);
         Map<SeriesGroups.Part, List<Iterator<SeriesColumns>>> few = new IdentityHashMap<>();
         boolean tooWide = areTooWideToStream(inSlice);
+        long counted = parts.isEmpty() ? 0 : parts.get(0).read().budget().mark();
         for (SeriesGroups.Part part : inSlice) {
             if (part.isFew() && !(tooWide && part.source() instanceof ShardSource)) {
                 few.put(part, begin(part)); // all before the first is waited for
@@ -124,6 +125,7 @@ public final class MergedSeries implements OrderedRows {
                 to++;
             }
             if (!open(inSlice.subList(from, to), few)) {
+                parts.get(0).read().budget().rewind(counted);
                 return false;
             }
         }

@@ -185,9 +185,11 @@ final class CallSelect extends SelectRun {
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
             return wholeOrCut();
         }
+        long counted = shards.budget().mark();
         readTotals(null);
         if (bound != whole && !totals.hasAllResults()) {
             bound = whole;
+            shards.budget().rewind(counted);
             totals.close();
             readTotals(null);
         }

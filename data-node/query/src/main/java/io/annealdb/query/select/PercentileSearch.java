@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.Each;
@@ -111,6 +112,7 @@ final class PercentileSearch {
         GroupTotals totals = new GroupTotals(what, beside, null, groupsAscend, context.holding());
         Probe probe = new Probe();
         boolean complete = false;
+        long counted = shards.budget().mark();
         try {
             complete =
                     scan(
@@ -123,6 +125,7 @@ final class PercentileSearch {
         } finally {
             if (!complete) {
                 totals.close();
+                shards.budget().rewind(counted);
             }
         }
     }
@@ -153,8 +156,14 @@ final class PercentileSearch {
     Optional<Map<GroupKey, PartialAggregate.Result>> inTwoPasses() {
         QueryContext passes = context.part();
         Optional<Map<GroupKey, PartialAggregate.Result>> found;
+        PointBudget budget = shards.budget();
+        long before = budget.mark();
         try {
-            found = ranks(passes).flatMap(ranks -> points(ranks, passes));
+            Optional<Map<GroupKey, ValueRank>> ranks = ranks(passes);
+            long all = budget.mark();
+            budget.rewind(before);
+            found = ranks.flatMap(some -> points(some, passes));
+            budget.rewind(found.isPresent() ? all : before); // each row counts once
         } finally {
             passes.room().close();
         }

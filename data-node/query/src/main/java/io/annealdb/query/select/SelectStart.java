@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.exec.PointBudget;
 import java.util.function.Supplier;
 import java.util.function.Consumer;
 import io.annealdb.points.SeriesColumns;
@@ -43,7 +44,7 @@ public final class SelectStart {
     private final Assumptions assumptions;
     private final ReadsAhead reads;
     private final QueryContext context;
-    private final MeasurementRead.Budget budget;
+    private final PointBudget budget;
     private final List<OpenShards> opened = new ArrayList<>();
 
     /** What the client is notified of, once the plan is known to stand. */
@@ -71,7 +72,7 @@ public final class SelectStart {
         this.catalog = catalog;
         this.assumptions = assumptions;
         this.context = context;
-        this.budget = new MeasurementRead.Budget(context.limits().maxSelectPoint());
+        this.budget = new PointBudget(context.limits().maxSelectPoint());
     }
 
     /**
@@ -284,6 +285,7 @@ public final class SelectStart {
                 new OpenShards(
                         catalog,
                         reads,
+                        budget,
                         context,
                         select.minTime(select.lookback()),
                         select.maxTime(select.lookback()));

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.QueryException;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
@@ -55,8 +56,9 @@ final class ShardTotals {
         return Math.min(sequence.first(), ShortRead.SHARDS_MAX);
     }
 
-    private static Question.Totals across(List<ShardSource> stored, Question.Totals ofEach) {
-        return stored.size() > 1 ? ofEach.acrossShards() : ofEach;
+    private Question.Totals across(List<ShardSource> stored, Question.Totals ofEach) {
+        Question.Totals counting = shards.budget().counting(ofEach);
+        return stored.size() > 1 ? counting.acrossShards() : counting;
     }
 
     /**
@@ -68,6 +70,7 @@ final class ShardTotals {
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
         int done = 0;
         int batch = firstBatch(sequence);
+        long counted = shards.budget().mark();
         try {
             while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
                 int end = Math.min(stored.size(), done + batch);
@@ -78,8 +81,11 @@ final class ShardTotals {
                 done = end;
                 batch = Math.min(GROWTH * batch, ShortRead.SHARDS_MAX);
             }
+        } catch (QueryException e) {
+            shards.budget().rewind(counted); // the statement may try another way
+            throw e;
         } finally {
-            totals.values().forEach(GroupTotals::close); // the statement may try another way
+            totals.values().forEach(GroupTotals::close);
         }
     }
 
@@ -107,12 +113,18 @@ final class ShardTotals {
             for (ShardSource shard : several) {
                 GroupTotals known = totals.remove(shard);
                 if (known != null) {
-                    out.merge(known);
+                    countAndMerge(known, out);
                 } else if (!sequence.endsBefore(shard)) {
-                    out.merge(shards.ask(shard, question));
+                    countAndMerge(shards.ask(shard, question), out);
                 }
             }
         }
+    }
+
+    private void countAndMerge(GroupTotals ofShard, GroupTotals out) {
+        long rows = ofShard.rows();
+        out.merge(ofShard);
+        shards.budget().add(rows);
     }
 
     /**

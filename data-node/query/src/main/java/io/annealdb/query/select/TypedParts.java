@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -31,7 +32,7 @@ record TypedParts(
         Schema schema,
         boolean within,
         boolean copies,
-        MeasurementRead.Budget budget) {
+        PointBudget budget) {
     /**
      * @param notes takes what the client is to know beside the answer
      * @throws QueryException if the statement goes with no measurement

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -67,7 +68,7 @@ final class TimesSource implements SeriesSource {
                                 "m", List.copyOf(sources), FIELDS, Set.of(), Set.of(), null, null),
                         FIELDS,
                         select,
-                        new MeasurementRead.Budget(0))
+                        new PointBudget(0))
                 .wanting(List.of(new ColumnReader.Wanted("v", FieldType.INTEGER)));
     }
 

@@ -302,7 +302,7 @@ final class PeerQuestions {
                         node, peer.channel(), ReadMessages.encode(shard, question, asItIs))) {
             return ReadMessages.totals(node, question, parts.bytes(), holding);
         } catch (PeerException e) {
-            if (question.what().isBasic() || !GrpcPeer.isRejected(e)) {
+            if (question.what().isKnownToAllReleases() || !GrpcPeer.isRejected(e)) {
                 throw e;
             }
         }

@@ -48,7 +48,7 @@ final class PlannedMessages {
                         .setMeasurement(question.measurement())
                         .setRead(encode(question.allowance()));
         TotalsRequest totals = ReadMessages.encode(shards.get(0), question.totals(), false);
-        return question.totals().what().isBasic()
+        return question.totals().what().isKnownToAllReleases()
                 ? out.setTotals(totals)
                 : out.setTotals(ReadMessages.encode(shards.get(0), OF_NO_SERIES, false))
                         .setExtendedTotals(totals);

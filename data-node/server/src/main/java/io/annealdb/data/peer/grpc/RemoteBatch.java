@@ -91,7 +91,7 @@ final class RemoteBatch implements Peer.Batch {
             return shard.equals(rejected)
                             && question == request
                             && question instanceof Question.Totals totals
-                            && !totals.what().isBasic()
+                            && !totals.what().isKnownToAllReleases()
                     ? (A) PeerQuestions.totalsOfRows(peer, shard, totals, asItIs, holding)
                     : peer.ask(shard, question, asItIs, holding);
         }

@@ -1,5 +1,6 @@
 package io.annealdb.data.peer.grpc;
 
+import io.annealdb.query.exec.PointBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -173,6 +174,23 @@ class RemoteBatchTest {
 
             assertThat(groups(batch)).containsExactly("123", "", "");
             assertThat(released).hasValue(3);
+        }
+    }
+
+    @Test
+    void underALimitTotalsBringTheirRowsAndAreMergedUpToIt() throws IOException {
+        Question.Totals limited = new PointBudget(1).counting(TOTALS);
+        ServedCalls.Answer totals =
+                call ->
+                        ((Question.Totals) call[1])
+                                .of(
+                                        List.of(run((ShardId) call[0], 1)).iterator(),
+                                        Holding.UNBOUNDED);
+        try (ServedCalls served = new ServedCalls("ask", totals);
+                Peer.Batch batch = served.peer().sendBatch(SHARDS, limited).orElseThrow()) {
+            assertThat(SHARDS)
+                    .map(shard -> batch.ask(shard, limited, false).rows())
+                    .containsExactly(2L, 0L, 1L);
         }
     }
 

@@ -92,9 +92,4 @@ public final class MeasurementPage<V> {
                 ? Optional.of(new MeasurementRange(entries.lastKey(), range.max()))
                 : Optional.empty();
     }
-
-    public void clear() {
-        entries.clear();
-        keyCount = 0;
-    }
 }

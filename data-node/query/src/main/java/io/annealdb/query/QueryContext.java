@@ -63,6 +63,14 @@ public record QueryContext(
                 database, retentionPolicy, now, limits, cancelled, room.part(bytesMax), notes);
     }
 
+    /** For one of several parts that run side by side: each has that part of the share. */
+    public QueryContext dividedBy(int parts) {
+        return parts == 1
+                ? this
+                : new QueryContext(
+                        database, retentionPolicy, now, limits, cancelled, room.dividedBy(parts), notes);
+    }
+
     /**
      * Counts what the statement holds until it has answered, and ends it if that is too much.
      *

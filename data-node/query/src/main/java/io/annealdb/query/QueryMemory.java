@@ -76,6 +76,7 @@ public final class QueryMemory {
         private final Optional<Runnable> checkpoint;
 
         private final long ownMax;
+        private int shareDivisor;
         private long own;
         private final List<Runnable> releases = new ArrayList<>();
         private Spill spill;
@@ -85,6 +86,15 @@ public final class QueryMemory {
             this.ownMax = ownMax;
             this.whole = whole;
             this.checkpoint = checkpoint;
+            this.shareDivisor = whole == null ? 1 : whole.shareDivisor;
+        }
+
+        /** A part whose {@link #share} is so many times smaller, as are those of its parts. It closes with this. */
+        Room dividedBy(int parts) {
+            Room part = part();
+            part.shareDivisor *= parts;
+            onClose(part::close);
+            return part;
         }
 
         /** For a part of what is done here, which ends before the rest. */
@@ -111,7 +121,7 @@ public final class QueryMemory {
          * queries there are, the fewer.
          */
         public long share() {
-            return Math.min(shareMax, bytesMax / Math.max(1, queries.get()));
+            return Math.min(shareMax, bytesMax / Math.max(1, queries.get())) / shareDivisor;
         }
 
         /** Bytes that all queries of the node may hold together. */

@@ -1,5 +1,11 @@
 package io.annealdb.query;
 
+import java.util.Set;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.ShardCatalog;
+import io.annealdb.points.SeriesPredicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.query.ast.SelectStatement;
@@ -80,6 +86,53 @@ class MixedTypesTest {
                     .isEqualTo(Answer.of(cluster, statement))
                     .contains(rows.replace(",", " | "));
         }
+    }
+
+    @Test
+    void aLimitEndsTheScanOfValuesThatAreShownInTheirOwnTypes() {
+        for (int time = 1; time < 2_000; time++) {
+            cluster.write("db", "boiler,unit=a v=" + (time < 1_000 ? "1.5 " : "\"on\" ") + time);
+        }
+
+        assertThat(Answer.once(cluster, "SELECT * FROM boiler GROUP BY * ORDER BY time DESC LIMIT 1"))
+                .isEqualTo("boiler unit=a | time v | 1999 on");
+        assertThat(cluster.rowsScanned()).isLessThan(10);
+        assertThat(answer("SELECT v::float FROM boiler ORDER BY time DESC LIMIT 1"))
+                .isEqualTo("boiler | time v | 999 1.5");
+    }
+
+    @Test
+    void shardsAreAskedOneByOneOnlyForMeasurementsWithSeveralTypes() {
+        cluster.write("db", "log v=5 10");
+        List<SeriesPredicate> asked = new ArrayList<>();
+        ShardCatalog watched =
+                new ShardCatalog() {
+                    @Override
+                    public List<ShardSource> open(String db, String policy, long from, long to) {
+                        return cluster.open(db, policy, from, to);
+                    }
+
+                    @Override
+                    public void ask(List<Inquiry<?>> inquiries) {
+                        for (Inquiry<?> each : inquiries) {
+                            if (each.question() instanceof Question.FieldsByMeasurement fields) {
+                                asked.add(fields.where());
+                            }
+                        }
+                        cluster.ask(inquiries);
+                    }
+                };
+        SelectStatement select =
+                (SelectStatement) InfluxQl.parse("SELECT v FROM /.*/", Map.of()).get(0);
+
+        new SelectExecutor(watched).execute(select, Contexts.withShare(1 << 20)).close();
+
+        assertThat(asked)
+                .singleElement()
+                .satisfies(
+                        series ->
+                                assertThat(series.onlyMeasurements())
+                                        .contains(Set.of("log")));
     }
 
     @Test

@@ -89,10 +89,12 @@ public record FoundMeasurement(
     /**
      * Whether its rows can be read together with those of others in the same sources.
      *
-     * @param theirs the fields of the others
+     * @param first of the others
+     * @param theirs the fields of all others
      */
-    boolean goesWith(Map<String, FieldType> theirs) {
-        return mixedFields.isEmpty()
+    boolean goesWith(FoundMeasurement first, Map<String, FieldType> theirs) {
+        return mixedFields.equals(first.mixedFields)
+                && hiddenFields.equals(first.hiddenFields)
                 && fields.entrySet().stream()
                         .allMatch(
                                 field ->
@@ -110,13 +112,14 @@ public record FoundMeasurement(
     boolean isReadLike(FoundMeasurement other) {
         return fields.equals(other.fields)
                 && mixedFields.equals(other.mixedFields)
+                && hiddenFields.equals(other.hiddenFields)
                 && Objects.equals(subqueryTags, other.subqueryTags);
     }
 
     /** The same sources, with other fields. */
     FoundMeasurement withFields(Map<String, FieldType> others) {
         return new FoundMeasurement(
-                name, sources, others, mixedFields, Set.of(), subqueryTags, shards);
+                name, sources, others, mixedFields, hiddenFields, subqueryTags, shards);
     }
 
     /** The same, read from other sources. */

@@ -43,6 +43,9 @@ import java.util.function.UnaryOperator;
  * and which rows count. For one statement and one thread.
  */
 public final class MeasurementRead {
+    /** Measurements whose fields differ in type may follow one another in any order. */
+    private static final int OPEN_JOINTS_MAX = 8;
+
     private final FoundMeasurement found;
     private final Set<String> names;
     private final Map<String, FieldType> fieldsOfStatement;
@@ -55,7 +58,7 @@ public final class MeasurementRead {
     private ColumnReader reader;
     private boolean everyRow;
 
-    /** Null unless shards are given the condition on fields. */
+    /** Null unless shards are given the condition on fields, or the types that count. */
     private ScanFilter picker;
 
     /** Null unless only some of the series that the condition picks are wanted. */
@@ -139,7 +142,8 @@ public final class MeasurementRead {
 
     /**
      * The same rows in fewer reads: measurements in the same shards, or the same subquery, are read
-     * by one scan of each. A measurement that FROM names twice is read twice.
+     * by one scan of each, as far as their fields have the same types. A measurement that FROM names
+     * twice is read twice.
      *
      * @param reads of one statement, all to give the same columns
      */
@@ -147,34 +151,54 @@ public final class MeasurementRead {
         if (reads.size() < 2) {
             return reads;
         }
-        List<MeasurementRead> out = new ArrayList<>();
-        for (int next = 0; next < reads.size(); ) {
-            MeasurementRead first = reads.get(next++);
-            Set<String> names =
-                    new LinkedHashSet<>(first.names); // in order they are sorted at once
-            Map<String, FieldType> fields = new HashMap<>(first.found.fields());
-            boolean shared = first.found.goesWith(fields);
-            long bytes = NamedMeasurements.bytes(first.measurement());
-            while (shared
-                    && next < reads.size()
-                    && bytes < NamedMeasurements.BYTES_MAX
-                    && reads.get(next).found.goesWith(fields)
-                    && reads.get(next).picked == first.picked
-                    && reads.get(next).sources().equals(first.sources())
-                    && names.add(reads.get(next).measurement())) {
-                bytes += NamedMeasurements.bytes(reads.get(next).measurement());
-                fields.putAll(reads.get(next++).found.fields());
+        List<Joint> all = new ArrayList<>();
+        for (MeasurementRead read : reads) {
+            List<Joint> open = all.subList(Math.max(0, all.size() - OPEN_JOINTS_MAX), all.size());
+            if (!Iterables.any(open, joint -> joint.add(read))) {
+                all.add(new Joint(read));
             }
-            out.add(names.size() == 1 ? first : first.with(names, fields));
         }
-        return out;
+        return Each.map(all, Joint::read);
     }
 
-    private MeasurementRead with(Set<String> measurements, Map<String, FieldType> fields) {
-        MeasurementRead all = new MeasurementRead(this, found.withFields(fields), measurements);
-        all.want(wanted);
-        all.everyRow = everyRow;
-        return all;
+    /** Measurements that are read together, while they are gathered. */
+    private static final class Joint {
+        private final MeasurementRead first;
+        private final Set<String> names; // in order they are sorted at once
+        private final Map<String, FieldType> fields;
+        private long bytes;
+
+        Joint(MeasurementRead first) {
+            this.first = first;
+            this.names = new LinkedHashSet<>(first.names);
+            this.fields = new HashMap<>(first.found.fields());
+            this.bytes = NamedMeasurements.bytes(first.measurement());
+        }
+
+        /** False if it does not go with these. */
+        boolean add(MeasurementRead read) {
+            boolean added =
+                    bytes < NamedMeasurements.BYTES_MAX
+                            && read.picked == first.picked
+                            && read.found.goesWith(first.found, fields)
+                            && read.sources().equals(first.sources())
+                            && names.add(read.measurement());
+            if (added) {
+                bytes += NamedMeasurements.bytes(read.measurement());
+                fields.putAll(read.found.fields());
+            }
+            return added;
+        }
+
+        MeasurementRead read() {
+            if (names.size() == first.names.size()) {
+                return first;
+            }
+            MeasurementRead all = new MeasurementRead(first, first.found.withFields(fields), names);
+            all.want(first.wanted);
+            all.everyRow = first.everyRow;
+            return all;
+        }
     }
 
     /** The same rows, out of other sources. */
@@ -275,7 +299,18 @@ public final class MeasurementRead {
 
     /** Whether a scan without a filter may stop at a limit: all rows are shown that it counts. */
     private boolean limitable() {
-        return filter.exact() && !Iterables.any(reader.scanned(), found.mixedFields()::contains);
+        return filter.exact() && !leavesOutTypes();
+    }
+
+    /** Whether a field that is wanted has values of a type that it is not read in. */
+    private boolean leavesOutTypes() {
+        for (ColumnReader.Wanted column : wanted) {
+            Set<String> leftOut = column.asStored() ? found.hiddenFields() : found.mixedFields();
+            if (leftOut.contains(column.name())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the rows are a subquery's answer. */
@@ -378,7 +413,7 @@ public final class MeasurementRead {
         }
         wanted = List.copyOf(columns);
         reader = new ColumnReader(all, found::mayGive);
-        boolean sent = rows.hasCondition() && rows.canBeSent() && rereadable();
+        boolean sent = (rows.hasCondition() || leavesOutTypes()) && rows.canBeSent() && rereadable();
         picker = sent ? new ScanFilter(reader, rows) : null;
     }
 

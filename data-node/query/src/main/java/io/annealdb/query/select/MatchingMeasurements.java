@@ -1,5 +1,9 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Maps;
+import java.util.TreeMap;
+import io.annealdb.query.exec.NamedMeasurements;
+import io.annealdb.points.MeasurementRange;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
@@ -91,16 +95,23 @@ final class MatchingMeasurements {
     private void fill(MeasurementPage<Held> page) {
         Question.FieldsByMeasurement question =
                 new Question.FieldsByMeasurement(matching, page.range());
-        open.askMerged(shards, question, some -> add(some, page));
-        // Several types of a field are read differently in one shard than in several.
-        if (shards.size() > 1 && Iterables.any(page.entries().values(), Held::hasSeveralTypes)) {
-            page.clear();
-            open.ask(shards, question, (shard, some) -> add(some, page));
+        open.askMerged(shards, question, some -> some.forEach((name, fields) -> page.add(name, Held.of(fields))));
+        if (shards.size() > 1) {
+            fillByShard(
+                    new TreeMap<>(Maps.filterValues(page.entries(), Held::hasSeveralTypes)),
+                    page.range());
         }
     }
 
-    private static void add(
-            Map<String, Map<String, Set<FieldType>>> some, MeasurementPage<Held> page) {
-        some.forEach((name, fields) -> page.add(name, Held.of(fields)));
+    /** Several types of a field are read differently in one shard than in several. */
+    private void fillByShard(Map<String, Held> mixed, MeasurementRange range) {
+        mixed.values().forEach(held -> held.parts.clear());
+        for (SeriesPredicate named : NamedMeasurements.predicates(mixed.keySet())) {
+            open.ask(
+                    shards,
+                    new Question.FieldsByMeasurement(named, range),
+                    (shard, some) ->
+                            some.forEach((name, fields) -> mixed.get(name).and(Held.of(fields))));
+        }
     }
 }

@@ -25,7 +25,7 @@ import java.util.Set;
 /**
  * A SELECT on what its FROM names, its subqueries among that. Nothing is read before it is run.
  *
- * @param parts in the order of the answer's measurements; at least one
+ * @param parts at least one, in the order of their first measurements
  * @param subqueries those of its own FROM; theirs are in their plans
  * @param shards of its own FROM
  * @param readsTarget whether it may read the measurement that is written: a part that is read later
@@ -33,6 +33,9 @@ import java.util.Set;
  */
 record SelectPlan(
         List<Part> parts, List<SubquerySource> subqueries, OpenShards shards, boolean readsTarget) {
+    /** Of so many parts at most the measurements alternate in the answer: they run side by side. */
+    static final int INTERLEAVED_MAX = 4;
+
     /**
      * Measurements whose fields are read in the same types. Parts differ in nothing else.
      *
@@ -59,7 +62,7 @@ record SelectPlan(
         return parts.get(0).bound();
     }
 
-    /** By measurement, in their order: the types of the columns that the answer has. */
+    /** By measurement: the types of the columns that the answer has. */
     Map<String, List<FieldType>> outputTypes() {
         Map<String, List<FieldType>> types = new LinkedHashMap<>();
         for (Part part : parts) {
@@ -144,11 +147,12 @@ record SelectPlan(
     private SelectResult run(
             List<String> around, boolean within, QueryContext context, Runnable release) {
         BoundSelect grouped = bound().groupedAlsoBy(around);
-
-        List<SelectResult> runs = new ArrayList<>();
+        boolean ascending = grouped.select().ascending() || within && !grouped.calls().isEmpty();
+        QueryContext shared = context.dividedBy(Math.min(parts.size(), INTERLEAVED_MAX));
+        MergedRuns runs = new MergedRuns(ascending, release);
         for (Part part : parts) {
             BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);
-            QueryContext checked = SeriesBound.checked(part.reads(), shards, context);
+            QueryContext checked = SeriesBound.checked(part.reads(), shards, shared);
             // Series that are still to be counted are counted over all measurements together.
             boolean together = readsTarget || checked.limits().maxSelectSeries() > 0;
             List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part);
@@ -156,7 +160,7 @@ record SelectPlan(
                 return run(own, part.reads(), within, checked, release);
             }
             if (narrow.isEmpty()) {
-                runs.add(run(own, part.reads(), within, checked, () -> {}));
+                runs.add(part.reads(), run(own, part.reads(), within, checked, () -> {}));
             }
             List<String> header = own.header();
             for (FieldParts.Part some : narrow) {
@@ -164,14 +168,10 @@ record SelectPlan(
                 SelectRun run = run(fewer, some.reads(), within, checked, () -> {});
                 // A null is no field of a point: rows that are written do without.
                 boolean written = own.select().into();
-                runs.add(written ? run : new WidenedResult(run, header, some.outputs()));
+                runs.add(some.reads(), written ? run : new WidenedResult(run, header, some.outputs()));
             }
         }
-        boolean ascending = grouped.select().ascending() || within && !grouped.calls().isEmpty();
-        if (!ascending) {
-            Collections.reverse(runs);
-        }
-        return new SuccessiveRuns(runs, release);
+        return runs;
     }
 
     /** The tags of its groups, and those by which top() and bottom() pick points. */
@@ -190,53 +190,5 @@ record SelectPlan(
         return bound.calls().isEmpty()
                 ? new StoredSelect(bound, reads, shards, within, context, release)
                 : new CallSelect(bound, reads, shards, within, context, release);
-    }
-
-    /** The answer to one SELECT whose measurements are read part after part. */
-    private static final class SuccessiveRuns implements SelectResult {
-        private final Deque<SelectResult> left;
-        private final Runnable release;
-
-        /**
-         * @param runs in the order of the answer
-         * @param release gives back the shards; run once
-         */
-        SuccessiveRuns(List<SelectResult> runs, Runnable release) {
-            this.left = new ArrayDeque<>(runs);
-            this.release = release;
-        }
-
-        @Override
-        public void expectReads() {
-            left.forEach(SelectResult::expectReads);
-        }
-
-        @Override
-        public void readAhead() {
-            left.getFirst().readAhead();
-        }
-
-        /** What a run has held in memory goes with it. */
-        @Override
-        public boolean hasNext() {
-            while (!left.isEmpty() && !left.peek().hasNext()) {
-                left.remove().close();
-            }
-            return !left.isEmpty();
-        }
-
-        @Override
-        public ResultSeries next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("no more series");
-            }
-            return left.peek().next();
-        }
-
-        @Override
-        public void close() {
-            left.forEach(SelectResult::close);
-            release.run();
-        }
     }
 }

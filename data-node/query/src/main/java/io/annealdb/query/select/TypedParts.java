@@ -1,5 +1,7 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
 import io.annealdb.query.exec.PointBudget;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
@@ -34,6 +36,25 @@ record TypedParts(
         boolean copies,
         PointBudget budget) {
     /**
+     * @param types of the fields of all measurements
+     * @param asStored those whose values are shown each in its own type
+     */
+    private record Typing(Map<String, FieldType> types, Set<String> asStored) {}
+
+    /**
+     * Measurements that have the same types, neighbours or not.
+     *
+     * @param asked the types that they have
+     * @param read the types that the statement goes with
+     */
+    private record Part(
+            Typing asked,
+            Typing read,
+            BoundSelect bound,
+            Schema schema,
+            List<FoundMeasurement> found) {}
+
+    /**
      * @param notes takes what the client is to know beside the answer
      * @throws QueryException if the statement goes with no measurement
      */
@@ -43,28 +64,49 @@ record TypedParts(
         List<List<FoundMeasurement>> alike = new TypeParts(copies).of(found);
         boolean alone = alike.size() == 1;
         BoundSelect common = alone ? null : BoundSelect.bind(select, schema);
-        List<SelectPlan.Part> parts = new ArrayList<>();
+        List<Part> parts = new ArrayList<>();
+        List<Part> open = new ArrayList<>();
+        // The buffered rows of a subquery go with the part that has read them.
+        int openMax = schema.tagsHaveRows() ? 1 : SelectPlan.INTERLEAVED_MAX;
         for (List<FoundMeasurement> some : alike) {
-            Map<String, FieldType> types = alone ? schema.fields() : types(some);
-            Set<String> asStored = asStored(some);
-            Schema own = alone && asStored.isEmpty() ? schema : schema.readAs(types, asStored);
-            BoundSelect bound;
-            try {
-                bound = BoundSelect.bind(select, own);
-            } catch (QueryException e) {
-                if (common == null) {
-                    throw e;
+            Typing typing = new Typing(alone ? schema.fields() : types(some), asStored(some));
+            Part part = Iterables.find(open, each -> each.asked.equals(typing), null);
+            if (part == null) {
+                if (open.size() == openMax) {
+                    open.clear();
                 }
-                types = schema.fields();
-                asStored = Set.of();
-                own = schema;
-                bound = common;
+                part = bind(typing, common);
+                open.add(part);
+                parts.add(part);
             }
-            parts.add(new SelectPlan.Part(bound, own, reads(some, types, context)));
-            look(some, types, asStored, leftOut);
+            part.found.addAll(some);
+            look(some, part.read.types, part.read.asStored, leftOut);
         }
         leftOut.report(notes);
-        return parts;
+        return Each.map(
+                parts,
+                part ->
+                        new SelectPlan.Part(
+                                part.bound, part.schema, reads(part.found, part.read.types, context)));
+    }
+
+    /**
+     * @param common bound to the types of all measurements; null if these are the same
+     */
+    private Part bind(Typing typing, BoundSelect common) {
+        Schema own =
+                common == null && typing.asStored.isEmpty()
+                        ? schema
+                        : schema.readAs(typing.types, typing.asStored);
+        try {
+            return new Part(typing, typing, BoundSelect.bind(select, own), own, new ArrayList<>());
+        } catch (QueryException e) {
+            if (common == null) {
+                throw e;
+            }
+            Typing ofAll = new Typing(schema.fields(), Set.of());
+            return new Part(typing, ofAll, common, schema, new ArrayList<>());
+        }
     }
 
     private Map<String, FieldType> types(List<FoundMeasurement> some) {

@@ -76,6 +76,16 @@ class AlternatingTypesTest {
         }
     }
 
+    @Test
+    void theSourcesOfAMeasurementAreReadInTheOrderOfFrom() {
+        cluster.create("db", "other")
+                .write("db", "a v=1 5", "b v=1 5")
+                .writeTo("db", "other", "b v=2 5");
+
+        assertThat(Answer.of(cluster, "SELECT v FROM autogen.a, other.b, autogen.b"))
+                .endsWith(Answer.of(cluster, "SELECT v FROM other.b, autogen.b"));
+    }
+
     @ParameterizedTest
     @CsvSource({"v=#i, v=#.5", "v=#.5, v=\"s\"", "v=#.5, v=#.5/v=true"})
     void aShardIsAskedOnceForEachType(String one, String other) {

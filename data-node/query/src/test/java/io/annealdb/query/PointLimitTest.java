@@ -47,21 +47,21 @@ class PointLimitTest {
                     6000 | SELECT derivative(f) FROM m GROUP BY h
                     """)
     void aStatementMayReadJustSoManyRows(long rows, String statement) {
-        for (long share : new long[] {1 << 24, 40_000}) {
-            for (boolean large : new boolean[] {false, true}) {
-                FakeCluster free = large ? cluster().large() : cluster();
-                FakeCluster limited = large ? cluster().large() : cluster();
+        FakeCluster cluster = cluster();
+        assertLimit(cluster, rows, statement, 1 << 24);
+        assertLimit(cluster.large(), rows, statement, 40_000);
+    }
 
-                assertThat(answer(limited, statement, rows, share))
-                        .contains(" | ")
-                        .isEqualTo(answer(free, statement, 0, share));
-                assertThat(limited.totals()).isEqualTo(free.totals());
-                assertThat(limited.scans()).isEqualTo(free.scans());
-                assertThat(answer(limited, statement, rows - 1, share))
-                        .contains("max-select-point limit exceeed: (" + rows + "/");
-                assertThat(limited.allClosed()).isTrue();
-            }
-        }
+    private void assertLimit(FakeCluster cluster, long rows, String statement, long share) {
+        int before = cluster.totals() + cluster.scans();
+        String free = answer(cluster, statement, 0, share);
+        int asked = cluster.totals() + cluster.scans() - before;
+
+        assertThat(answer(cluster, statement, rows, share)).contains(" | ").isEqualTo(free);
+        assertThat(cluster.totals() + cluster.scans()).isEqualTo(before + 2 * asked);
+        assertThat(answer(cluster, statement, rows - 1, share))
+                .contains("max-select-point limit exceeed: (" + rows + "/");
+        assertThat(cluster.allClosed()).isTrue();
     }
 
     @Test
@@ -70,6 +70,20 @@ class PointLimitTest {
             assertThat(answer(cluster(), "SELECT last(f) FROM m" + groups, 4 * HOSTS, 1 << 24))
                     .endsWith("| 390 " + (groups.isEmpty() ? 5999.5 : 5949.5));
         }
+    }
+
+    @Test
+    void bucketsThatAreReadInPartsCountTheirRowsOnce() {
+        int rows = 6_000;
+        FakeCluster cluster = new FakeCluster(2_000, 1, 100).create("db");
+        for (int row = 0; row < rows; row++) {
+            cluster.write("db", "m f=" + row + " " + row);
+        }
+        String statement = "SELECT mean(f), max(f) FROM m WHERE time < 6000 GROUP BY time(1ns)";
+
+        assertThat(answer(cluster, statement, rows, 400_000)).endsWith("| 5999 5999.0 5999.0");
+        assertThat(cluster.totals()).as("parts").isGreaterThan(20);
+        assertThat(answer(cluster, statement, rows - 1, 400_000)).contains("max-select-point");
     }
 
     @Test

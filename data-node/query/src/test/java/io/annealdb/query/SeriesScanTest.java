@@ -122,6 +122,29 @@ class SeriesScanTest {
     }
 
     @Test
+    void theCallerCanRefuseRowsWhileTheyAreGathered() {
+        FakeCluster cluster = cluster().large();
+        RunSink refusing =
+                new RunSink() {
+                    @Override
+                    public void add(SeriesColumns run) {}
+
+                    @Override
+                    public void expect(long rows) {
+                        throw new IllegalStateException(rows + " are too many");
+                    }
+                };
+        SelectStatement select =
+                (SelectStatement) InfluxQl.parse("SELECT value FROM m0", Map.of()).get(0);
+
+        assertThatThrownBy(
+                        () -> new SelectExecutor(cluster).scan(select, limited(0, 0), refusing))
+                .hasMessageContaining("too many");
+        assertThat(cluster.scans()).isOne();
+        assertThat(cluster.allClosed()).isTrue();
+    }
+
+    @Test
     void rowsThatWereWrittenToAGroupAfterItsCutStandInOrder() {
         FakeShard cut = new FakeShard(1, new TimeRange(0, 100), 9);
         FakeShard next = new FakeShard(2, new TimeRange(50, 100), 2);

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import java.util.function.Supplier;
 import io.annealdb.query.QueryException;
 /**
  * Holds a statement to {@code max-select-point}: it counts the stored rows that meet the condition,
@@ -31,6 +32,17 @@ public final class PointBudget {
         if (pointsMax > 0 && points > pointsMax) {
             throw QueryException.overLimit(
                     "max-select-point limit exceeed: (" + points + "/" + pointsMax + ")");
+        }
+    }
+
+    /** Reads rows that count at another time. */
+    public <T> T uncounted(Supplier<T> read) {
+        long before = points;
+        points = 0;
+        try {
+            return read.get();
+        } finally {
+            points = before;
         }
     }
 

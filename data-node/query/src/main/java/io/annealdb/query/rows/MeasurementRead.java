@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Lists;
 import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
@@ -153,12 +154,24 @@ public final class MeasurementRead {
         }
         List<Joint> all = new ArrayList<>();
         for (MeasurementRead read : reads) {
-            List<Joint> open = all.subList(Math.max(0, all.size() - OPEN_JOINTS_MAX), all.size());
-            if (!Iterables.any(open, joint -> joint.add(read))) {
+            if (!joinsOneOf(all, read)) {
                 all.add(new Joint(read));
             }
         }
         return Each.map(all, Joint::read);
+    }
+
+    /** Not before another read of its measurement: their order decides between equal rows. */
+    private static boolean joinsOneOf(List<Joint> all, MeasurementRead read) {
+        for (Joint joint : Iterables.limit(Lists.reverse(all), OPEN_JOINTS_MAX)) {
+            if (joint.names.contains(read.measurement())) {
+                return false;
+            }
+            if (joint.add(read)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Measurements that are read together, while they are gathered. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.Arrays;
 import io.annealdb.query.SpilledBlocks;
@@ -54,11 +55,17 @@ final class RunsBySeries {
     private final QueryContext context;
     private final List<SpilledBlocks> spilled = new ArrayList<>();
     private final List<List<SeriesColumns>> held = new ArrayList<>();
+    private final LongConsumer gathered;
     private final HeldBytes counted;
     private long bytes;
+    private long rowCount;
 
-    RunsBySeries(QueryContext context) {
+    /**
+     * @param gathered notified now and then how many rows have been added
+     */
+    RunsBySeries(QueryContext context, LongConsumer gathered) {
         this.context = context;
+        this.gathered = gathered;
         this.counted = new HeldBytes(context::hold);
     }
 
@@ -72,7 +79,9 @@ final class RunsBySeries {
                 SeriesColumns run = scan.next();
                 runs.add(run);
                 bytes += run.heapBytes();
+                rowCount += run.size();
             } while (bytes <= bytesMax && scan.hasNext());
+            gathered.accept(rowCount);
             if (bytes > bytesMax) {
                 makeRoom();
             }

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import io.annealdb.query.QueryContext;
 import io.annealdb.points.SeriesColumns;
@@ -13,18 +14,17 @@ public final class WholeSeries {
 
     /**
      * @param read in ascending order of time
-     * @param each receives the runs of a series one after the other, in order of time
      */
     public static void read(
-            MeasurementRead read, QueryContext context, Consumer<SeriesColumns> each) {
+            MeasurementRead read, QueryContext context, RunSink each) {
         try (SourceScans scans = read.scans(read.sources(), Long.MAX_VALUE, context)) {
             if (read.sources().stream().map(TimeBatches::times).distinct().count() <= 1) {
-                scans.forEachRemaining(scan -> scan.forEachRemaining(each));
+                scans.forEachRemaining(scan -> scan.forEachRemaining(each::add));
                 return;
             }
-            RunsBySeries all = new RunsBySeries(context);
+            RunsBySeries all = new RunsBySeries(context, each::expect);
             scans.forEachRemaining(all::add);
-            all.forEach(each);
+            all.forEach(each::add);
         }
     }
 }

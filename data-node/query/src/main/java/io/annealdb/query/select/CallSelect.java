@@ -181,7 +181,7 @@ final class CallSelect extends SelectRun {
             return ofPercentile();
         }
         BoundSelect whole = bound;
-        bound = narrowed();
+        bound = shards.budget().uncounted(this::narrowed);
         if (bound == whole && reads.size() == 1 && isCut(reads.get(0))) {
             return wholeOrCut();
         }
@@ -233,6 +233,7 @@ final class CallSelect extends SelectRun {
             totals = parts.whole();
             return totals == null ? parts.keys() : totals.keys();
         }
+        long counted = shards.budget().mark();
         try {
             readTotals(null);
             return groupsWithTotals();
@@ -240,6 +241,7 @@ final class CallSelect extends SelectRun {
             if (!e.isTooCostly()) {
                 throw e;
             }
+            shards.budget().rewind(counted);
             SeriesGroups all = new SeriesGroups(reads, bound, shards, context);
             if (all.keys().size() > CUT_MAX) {
                 throw e;
@@ -252,6 +254,7 @@ final class CallSelect extends SelectRun {
         return new TimeParts(
                 whatIsAsked(),
                 held,
+                shards.budget(),
                 (what, holding) ->
                         asked.of(
                                 reads.get(0).sources(),

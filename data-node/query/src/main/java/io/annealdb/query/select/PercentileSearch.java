@@ -159,15 +159,11 @@ final class PercentileSearch {
         PointBudget budget = shards.budget();
         long before = budget.mark();
         try {
-            Optional<Map<GroupKey, ValueRank>> ranks = ranks(passes);
-            long all = budget.mark();
-            budget.rewind(before);
-            found = ranks.flatMap(some -> points(some, passes));
-            budget.rewind(found.isPresent() ? all : before); // each row counts once
+            found = ranks(passes).flatMap(ranks -> budget.uncounted(() -> points(ranks, passes)));
         } finally {
             passes.room().close();
         }
-        found.ifPresent(points -> context.hold(groupBytes));
+        found.ifPresentOrElse(points -> context.hold(groupBytes), () -> budget.rewind(before));
         return found;
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.RunSink;
 import io.annealdb.query.exec.PointBudget;
 import java.util.function.Supplier;
 import java.util.function.Consumer;
@@ -118,7 +119,7 @@ public final class SelectStart {
      *
      * @throws OutdatedPlanException before the first run, if what was assumed does not hold
      */
-    public void scan(SelectStatement statement, Consumer<SeriesColumns> runs) {
+    public void scan(SelectStatement statement, RunSink runs) {
         try {
             confirmed(() -> new SeriesScan(plan(statement), context)).forEach(runs);
         } finally {

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ final class SeriesScan {
     }
 
     /** As {@link WholeSeries#read}; once. */
-    void forEach(Consumer<SeriesColumns> each) {
+    void forEach(RunSink each) {
         reads.forEach(read -> WholeSeries.read(read, context, each));
     }
 }

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
@@ -51,6 +52,7 @@ final class TimeParts {
 
     private final Aggregation what;
     private final QueryContext context;
+    private final PointBudget budget;
     private final BiFunction<Aggregation, Holding, GroupTotals> read;
     private final List<Part> parts = new ArrayList<>(); // as far as they were read
     private final Map<Part, GroupTotals> kept = new LinkedHashMap<>();
@@ -65,9 +67,11 @@ final class TimeParts {
     TimeParts(
             Aggregation what,
             QueryContext context,
+            PointBudget budget,
             BiFunction<Aggregation, Holding, GroupTotals> read) {
         this.what = what;
         this.context = context;
+        this.budget = budget;
         this.read = read;
     }
 
@@ -89,9 +93,10 @@ final class TimeParts {
         }
     }
 
+    /** Its rows have counted with the {@link #edges}. */
     private GroupTotals read(Part part) {
         TimeBuckets cut = what.times().buckets();
-        return read(over(part, cut, what.calls()), PART_SHARE);
+        return budget.uncounted(() -> read(over(part, cut, what.calls()), PART_SHARE));
     }
 
     /** Other calls over some time; what they look back to is part of it. */
@@ -148,9 +153,9 @@ final class TimeParts {
         }
     }
 
-    /** The group, if it has any row. */
+    /** The group, if it has any row; for a caller who reads its results with other parts. */
     Iterator<GroupKey> keys() {
-        return edges().keys();
+        return budget.uncounted(this::edges).keys();
     }
 
     private GroupTotals edges() {

@@ -1,5 +1,6 @@
 package io.annealdb.query.statement;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.points.SeriesColumns;
@@ -50,10 +51,9 @@ public final class SelectExecutor {
      * Reads the stored rows of a statement that only names fields, measurements and a condition.
      * Series come in any order, so no tags are planned and no groups are made.
      *
-     * @param runs receives those of a series one after the other, in order of time
      * @throws QueryException with InfluxDB's text
      */
-    public void scan(SelectStatement statement, QueryContext context, Consumer<SeriesColumns> runs) {
+    public void scan(SelectStatement statement, QueryContext context, RunSink runs) {
         try {
             scan(statement, Assumptions.of(shards), context.part(), runs);
         } catch (OutdatedPlanException e) {
@@ -65,7 +65,7 @@ public final class SelectExecutor {
             SelectStatement statement,
             Assumptions assumptions,
             QueryContext attempt,
-            Consumer<SeriesColumns> runs) {
+            RunSink runs) {
         try (QueryMemory.Room room = attempt.room()) {
             new SelectStart(shards, assumptions, attempt).scan(statement, runs);
         }

@@ -88,7 +88,7 @@ final class RemoteReadEndpoint implements Endpoint {
             SortedSet<ShardId> incomplete = new TreeSet<>();
             for (SelectStatement statement : statements) {
                 series.beginSelection();
-                incomplete.addAll(executor.scan(statement, request, running, series::add));
+                incomplete.addAll(executor.scan(statement, request, running, series));
                 running.answered(series.endSelection());
             }
             if (!incomplete.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.points.SeriesColumns;
@@ -141,7 +142,7 @@ public final class StatementExecutor implements Statements {
             SelectStatement select,
             QueryRequest request,
             RunningQuery running,
-            Consumer<SeriesColumns> runs) {
+            RunSink runs) {
         ShardReadings readings = new ShardReadings(request, running, this::withNames);
         QueryContext context = contextOf(request, readings);
         try (QueryMemory.Room room = context.room()) {

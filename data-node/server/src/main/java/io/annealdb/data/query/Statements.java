@@ -1,5 +1,6 @@
 package io.annealdb.data.query;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import java.util.Set;
 import io.annealdb.query.ast.SelectStatement;
@@ -53,7 +54,7 @@ public interface Statements {
             SelectStatement select,
             QueryRequest request,
             RunningQuery running,
-            Consumer<SeriesColumns> runs) {
+            RunSink runs) {
         throw new UnsupportedOperationException("no scans here: " + select);
     }
 

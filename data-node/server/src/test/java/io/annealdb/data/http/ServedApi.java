@@ -1,5 +1,6 @@
 package io.annealdb.data.http;
 
+import io.annealdb.query.RunSink;
 import java.util.function.Consumer;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.points.SeriesColumns;
@@ -453,10 +454,10 @@ final class ServedApi
             SelectStatement select,
             QueryRequest request,
             RunningQuery running,
-            Consumer<SeriesColumns> runs) {
+            RunSink runs) {
         String text = select.toString();
         executed.add(text);
-        scans.getOrDefault(text, List.of()).forEach(runs);
+        scans.getOrDefault(text, List.of()).forEach(runs::add);
         return incomplete.getOrDefault(text, new TreeMap<>()).keySet();
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.data.http.prometheus;
 
+import io.annealdb.query.RunSink;
 import com.google.protobuf.CodedOutputStream;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesColumns;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  * objects would take an allocation a sample, and all of them would have to fit into the heap. For
  * one thread.
  */
-public final class RemoteSeries {
+public final class RemoteSeries implements RunSink {
     private static final long NS_PER_MS = 1_000_000;
 
     /** Of a length that is filled in later: a varint may have more bytes than it needs. */
@@ -37,6 +38,9 @@ public final class RemoteSeries {
 
     private static final int VARINT_BITS = 7;
     private static final int VARINT_MORE = 1 << VARINT_BITS;
+
+    /** With a time of one byte. */
+    private static final int SAMPLE_BYTES_MIN = 5 + Double.BYTES;
 
     private final long bytesMax;
     private final DocumentBytes bytes;
@@ -72,9 +76,9 @@ public final class RemoteSeries {
      * Adds the values of a run's first column. Those that are no finite numbers are left out; of
      * several in one ms the last counts.
      *
-     * @param run those of a series follow one another, in order of time
      * @throws MessageTooLargeException if there is more than a response may hold
      */
+    @Override
     public void add(SeriesColumns run) {
         Column column = run.columns()[0];
         if (column.type() == null || !column.type().numeric()) {
@@ -99,6 +103,16 @@ public final class RemoteSeries {
             lastValue = value;
         }
         flushSamples();
+    }
+
+    /**
+     * @throws MessageTooLargeException if a response may not hold a sample for each
+     */
+    @Override
+    public void expect(long rows) {
+        if (bytes.size() + rows * SAMPLE_BYTES_MIN > bytesMax) {
+            throw new MessageTooLargeException();
+        }
     }
 
     /** Returns how many samples it has. */

@@ -40,7 +40,7 @@ final class MergedTotalsQueue implements ShardQueue {
             while (!left.isEmpty() && !merged.exceedLimit() && readAhead() && merged.hasRoomFor(ahead)) {
                 GroupTotals next = take(taken);
                 if (merged.isEmpty()) {
-                    merged.close(); // those of a shard without rows may count in no memory
+                    next.merge(merged); // those of a shard without rows may count in no memory
                     merged = next;
                 } else {
                     merged.merge(next);

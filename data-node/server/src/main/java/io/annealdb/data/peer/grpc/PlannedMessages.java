@@ -89,7 +89,7 @@ final class PlannedMessages {
 
     private static List<ByteString> parts(GroupTotals totals) {
         List<ByteString> parts = new ArrayList<>();
-        if (totals.isEmpty()) {
+        if (totals.isEmpty() && totals.rows() == 0) {
             totals.close();
             return parts;
         }

@@ -28,6 +28,7 @@ class ManyGroupsBenchIT {
     private static final int HOSTS = 1_000;
     private static final int TWO_HOURS = 7_200;
     private static final int STEPS_A_YEAR = 52 * 7 * 12;
+    private static final int WEEKS = 52;
     private static final int CONTAINERS = 50_000;
     private static final int STEPS_AN_HOUR = 240;
 
@@ -100,6 +101,36 @@ class ManyGroupsBenchIT {
         }
     }
 
+    @Test
+    void aYearOfMetricsWithDifferentTypes() throws IOException {
+        List<List<String>> values =
+                List.of(List.of("1.5"), List.of("1.5", "2i"), List.of("1.5", "2i", "\"up\""));
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            for (List<String> inTurn : values) {
+                write(cluster, METRICS * WEEKS, row -> weekly(inTurn, row));
+            }
+            for (int round = 0; round < RUNS; round++) {
+                for (List<String> inTurn : values) {
+                    String from = " FROM /^types" + inTurn.size() + "/";
+                    measure(cluster, run -> "SELECT last(value)" + from);
+                    measure(cluster, run -> "SELECT count(value)" + from);
+                }
+            }
+        }
+    }
+
+    /** Metrics that follow one another have the values in turn. */
+    private static String weekly(List<String> inTurn, int row) {
+        int metric = row % METRICS;
+        return "types%d_%04d value=%s %d"
+                .formatted(
+                        inTurn.size(),
+                        metric,
+                        inTurn.get(metric % inTurn.size()),
+                        Duration.ofDays(7L * (row / METRICS)).toNanos());
+    }
+
     /** Three of each pod; the counter of each rises at a pace of its own. */
     private static String container(int number, int step) {
         int pod = number / 3;
@@ -152,7 +183,7 @@ class ManyGroupsBenchIT {
             QueryTally tally = new QueryTally(cluster, NODES);
             String answer = tally.ask(List.of(statement.apply(run))).get(0);
             assertThat(answer.contains("values") && !answer.contains("error")).isTrue();
-            runs.add("%.1f s, %.1f CPU-s".formatted(tally.median() / 1e3, tally.cpuMillis() / 1e3));
+            runs.add("%.2f s, %.1f CPU-s".formatted(tally.median() / 1e3, tally.cpuMillis() / 1e3));
         }
         System.out.printf("%s%n    %s%n", statement.apply(0), String.join("; ", runs));
     }

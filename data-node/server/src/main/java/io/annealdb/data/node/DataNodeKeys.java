@@ -244,7 +244,7 @@ public final class DataNodeKeys {
                             "max-select-point",
                             ValueKind.COUNT,
                             "0",
-                            "Points that one SELECT may read; 0 is any number."),
+                            "Rows that one SELECT may read, of those that meet its condition; 0 is any number."),
                     key(
                             "cluster",
                             "max-select-series",

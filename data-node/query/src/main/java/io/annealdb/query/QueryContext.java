@@ -68,7 +68,13 @@ public record QueryContext(
         return parts == 1
                 ? this
                 : new QueryContext(
-                        database, retentionPolicy, now, limits, cancelled, room.dividedBy(parts), notes);
+                        database,
+                        retentionPolicy,
+                        now,
+                        limits,
+                        cancelled,
+                        room.dividedBy(parts),
+                        notes);
     }
 
     /**

@@ -89,7 +89,10 @@ public final class QueryMemory {
             this.shareDivisor = whole == null ? 1 : whole.shareDivisor;
         }
 
-        /** A part whose {@link #share} is so many times smaller, as are those of its parts. It closes with this. */
+        /**
+         * A part whose {@link #share} is so many times smaller, as are those of its parts. It
+         * closes with this.
+         */
         Room dividedBy(int parts) {
             Room part = part();
             part.shareDivisor *= parts;

@@ -1,16 +1,17 @@
 package io.annealdb.query;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.nio.file.Path;
-import com.google.common.collect.Lists;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many measurements whose field has different types are read type by type, not one by one. */
 class AlternatingTypesTest {
@@ -32,7 +33,8 @@ class AlternatingTypesTest {
             String[] both = values[number % values.length].split("/");
             String value = both[step < 6 ? 0 : both.length - 1].replace("#", "" + row);
             cluster.write(
-                    "db", "%s,h=h%d %s %d".formatted(names.get(number), step % 3, value, step * 17));
+                    "db",
+                    "%s,h=h%d %s %d".formatted(names.get(number), step % 3, value, step * 17));
         }
     }
 
@@ -68,7 +70,13 @@ class AlternatingTypesTest {
 
     @Test
     void moreTypesThanRunSideBySideKeepTheirOrder() {
-        write("v=#.5,w=1", "v=\"s#\",w=1", "v=true,w=1", "v=#.5,w=true", "v=true,w=true", "v=1,w=\"s\"");
+        write(
+                "v=#.5,w=1",
+                "v=\"s#\",w=1",
+                "v=true,w=1",
+                "v=#.5,w=true",
+                "v=true,w=true",
+                "v=1,w=\"s\"");
 
         for (String order : List.of("", " ORDER BY time DESC")) {
             String statement = "SELECT last(v), last(w) FROM /m/ GROUP BY h" + order;

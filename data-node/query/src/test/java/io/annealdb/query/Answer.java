@@ -1,7 +1,5 @@
 package io.annealdb.query;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
@@ -19,6 +17,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -53,9 +53,11 @@ final class Answer {
      * and is too deep to be sent to shards.
      */
     static String fromRows(FakeCluster cluster, String statement) {
-        String always = " WHERE " + "(i = 7 OR (h != 'x' AND ".repeat(100) + "h != 'y'" + "))".repeat(100);
+        String always =
+                " WHERE " + "(i = 7 OR (h != 'x' AND ".repeat(100) + "h != 'y'" + "))".repeat(100);
         Matcher from = Pattern.compile("(FROM m\\b(?:, \\w+)*)( WHERE)?").matcher(statement);
-        return of(cluster, from.replaceAll(m -> "$1" + always + (m.group(2) == null ? "" : " AND")));
+        return of(
+                cluster, from.replaceAll(m -> "$1" + always + (m.group(2) == null ? "" : " AND")));
     }
 
     /** Not read again in blocks: for tests that count what the shards are asked. */

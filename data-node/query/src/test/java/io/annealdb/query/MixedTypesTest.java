@@ -1,20 +1,20 @@
 package io.annealdb.query;
 
-import java.util.Set;
-import io.annealdb.query.exec.Question;
-import io.annealdb.query.exec.Inquiry;
-import io.annealdb.query.exec.ShardSource;
-import io.annealdb.query.exec.ShardCatalog;
-import io.annealdb.points.SeriesPredicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ShardCatalog;
+import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.statement.SelectExecutor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,7 +94,10 @@ class MixedTypesTest {
             cluster.write("db", "boiler,unit=a v=" + (time < 1_000 ? "1.5 " : "\"on\" ") + time);
         }
 
-        assertThat(Answer.once(cluster, "SELECT * FROM boiler GROUP BY * ORDER BY time DESC LIMIT 1"))
+        assertThat(
+                        Answer.once(
+                                cluster,
+                                "SELECT * FROM boiler GROUP BY * ORDER BY time DESC LIMIT 1"))
                 .isEqualTo("boiler unit=a | time v | 1999 on");
         assertThat(cluster.rowsScanned()).isLessThan(10);
         assertThat(answer("SELECT v::float FROM boiler ORDER BY time DESC LIMIT 1"))
@@ -129,10 +132,7 @@ class MixedTypesTest {
 
         assertThat(asked)
                 .singleElement()
-                .satisfies(
-                        series ->
-                                assertThat(series.onlyMeasurements())
-                                        .contains(Set.of("log")));
+                .satisfies(series -> assertThat(series.onlyMeasurements()).contains(Set.of("log")));
     }
 
     @Test

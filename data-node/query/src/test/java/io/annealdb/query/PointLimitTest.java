@@ -1,16 +1,17 @@
 package io.annealdb.query;
 
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /**
- * {@code max-select-point} counts each stored row that meets the condition once, and changes neither
- * an answer nor what shards are asked.
+ * {@code max-select-point} counts each stored row that meets the condition once, and changes
+ * neither an answer nor what shards are asked.
  */
 class PointLimitTest {
     private static final int HOSTS = 150;

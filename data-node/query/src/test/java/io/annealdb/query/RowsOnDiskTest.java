@@ -122,7 +122,11 @@ class RowsOnDiskTest {
             cluster.write("db", "m f=" + row + " " + row);
         }
         QueryLimits half = new QueryLimits(2_500, 0, 0);
-        assertThat(Answer.of(cluster, "SELECT * FROM (SELECT cumulative_sum(f) AS f FROM m) WHERE f > 2 LIMIT 1", half))
+        assertThat(
+                        Answer.of(
+                                cluster,
+                                "SELECT * FROM (SELECT cumulative_sum(f) AS f FROM m) WHERE f > 2 LIMIT 1",
+                                half))
                 .isEqualTo("m | time f | 2 3.0");
         assertThat(cluster.allClosed()).isTrue();
     }

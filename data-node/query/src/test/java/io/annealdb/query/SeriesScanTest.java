@@ -1,25 +1,26 @@
 package io.annealdb.query;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import java.util.Random;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Path;
-import com.google.common.collect.Iterables;
-import io.annealdb.query.grammar.InfluxQl;
-import io.annealdb.query.ast.SelectStatement;
-import io.annealdb.query.statement.SelectExecutor;
-import io.annealdb.query.exec.ShardCatalog;
-import io.annealdb.points.TimeRange;
-import io.annealdb.points.FieldValue;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesColumns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TimeRange;
+import io.annealdb.query.ast.SelectStatement;
+import io.annealdb.query.exec.ShardCatalog;
+import io.annealdb.query.grammar.InfluxQl;
+import io.annealdb.query.statement.SelectExecutor;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A statement that is read series by series has the rows of its answer by {@code GROUP BY *}. */
 class SeriesScanTest {
@@ -35,7 +36,8 @@ class SeriesScanTest {
                 String value =
                         metric == 3 && time / 100 == 2 ? "\"s\"" : time + (metric == 2 ? "i" : "");
                 String field = metric == 4 || random.nextInt(9) == 0 ? "other=" : "value=";
-                cluster.write("db", "m" + metric + ",h=h" + series + " " + field + value + " " + time);
+                cluster.write(
+                        "db", "m" + metric + ",h=h" + series + " " + field + value + " " + time);
             }
         }
         return cluster.keepingNames(1 << 20);
@@ -53,7 +55,8 @@ class SeriesScanTest {
                             SeriesKey key = run.series();
                             if (!key.equals(Iterables.getLast(keys, null))) {
                                 keys.add(key);
-                                lines.add(key.measurement() + " h=" + key.tag("h") + " | time value");
+                                lines.add(
+                                        key.measurement() + " h=" + key.tag("h") + " | time value");
                             }
                             lines.add(lines.remove(lines.size() - 1) + rows(run));
                         });
@@ -137,8 +140,7 @@ class SeriesScanTest {
         SelectStatement select =
                 (SelectStatement) InfluxQl.parse("SELECT value FROM m0", Map.of()).get(0);
 
-        assertThatThrownBy(
-                        () -> new SelectExecutor(cluster).scan(select, limited(0, 0), refusing))
+        assertThatThrownBy(() -> new SelectExecutor(cluster).scan(select, limited(0, 0), refusing))
                 .hasMessageContaining("too many");
         assertThat(cluster.scans()).isOne();
         assertThat(cluster.allClosed()).isTrue();

@@ -193,7 +193,8 @@ final class AggregationCodec {
                 basic.times(),
                 FilterCodec.list(in, () -> column(in)),
                 FilterCodec.filter(in),
-                in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty(), 0);
+                in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty(),
+                0);
     }
 
     private static Projection projection(ByteReader in) {

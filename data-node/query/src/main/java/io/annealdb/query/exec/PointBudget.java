@@ -1,7 +1,8 @@
 package io.annealdb.query.exec;
 
-import java.util.function.Supplier;
 import io.annealdb.query.QueryException;
+import java.util.function.Supplier;
+
 /**
  * Holds a statement to {@code max-select-point}: it counts the stored rows that meet the condition,
  * whether they come here or shards aggregate them. For one thread.

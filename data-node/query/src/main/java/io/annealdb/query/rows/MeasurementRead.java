@@ -1,8 +1,7 @@
 package io.annealdb.query.rows;
 
-import com.google.common.collect.Lists;
-import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
@@ -11,13 +10,13 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.OpenScan;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.NamedMeasurements;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
@@ -44,7 +43,7 @@ import java.util.function.UnaryOperator;
  * and which rows count. For one statement and one thread.
  */
 public final class MeasurementRead {
-    /** Measurements whose fields differ in type may follow one another in any order. */
+    /** A measurement is tried with so many of the latest joint reads: types may alternate. */
     private static final int OPEN_JOINTS_MAX = 8;
 
     private final FoundMeasurement found;
@@ -143,8 +142,8 @@ public final class MeasurementRead {
 
     /**
      * The same rows in fewer reads: measurements in the same shards, or the same subquery, are read
-     * by one scan of each, as far as their fields have the same types. A measurement that FROM names
-     * twice is read twice.
+     * by one scan of each, as far as their fields have the same types. A measurement that FROM
+     * names twice is read twice.
      *
      * @param reads of one statement, all to give the same columns
      */
@@ -426,7 +425,8 @@ public final class MeasurementRead {
         }
         wanted = List.copyOf(columns);
         reader = new ColumnReader(all, found::mayGive);
-        boolean sent = (rows.hasCondition() || leavesOutTypes()) && rows.canBeSent() && rereadable();
+        boolean sent =
+                (rows.hasCondition() || leavesOutTypes()) && rows.canBeSent() && rereadable();
         picker = sent ? new ScanFilter(reader, rows) : null;
     }
 

@@ -1,19 +1,19 @@
 package io.annealdb.query.rows;
 
-import java.util.function.LongConsumer;
-import java.util.stream.IntStream;
-import java.util.Arrays;
-import io.annealdb.query.SpilledBlocks;
-import io.annealdb.query.QueryContext;
-import io.annealdb.query.HeldBytes;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.Each;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.HeldBytes;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Merges scans of shards, which are each sorted by series and time, into one in that order. They

@@ -1,15 +1,14 @@
 package io.annealdb.query.select;
 
-import com.google.common.collect.Maps;
-import java.util.TreeMap;
-import io.annealdb.query.exec.NamedMeasurements;
-import io.annealdb.points.MeasurementRange;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Finds the measurements that a regular expression or a list of names in FROM means, and their
@@ -95,7 +95,10 @@ final class MatchingMeasurements {
     private void fill(MeasurementPage<Held> page) {
         Question.FieldsByMeasurement question =
                 new Question.FieldsByMeasurement(matching, page.range());
-        open.askMerged(shards, question, some -> some.forEach((name, fields) -> page.add(name, Held.of(fields))));
+        open.askMerged(
+                shards,
+                question,
+                some -> some.forEach((name, fields) -> page.add(name, Held.of(fields))));
         if (shards.size() > 1) {
             fillByShard(
                     new TreeMap<>(Maps.filterValues(page.entries(), Held::hasSeveralTypes)),

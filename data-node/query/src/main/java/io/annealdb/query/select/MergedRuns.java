@@ -1,14 +1,15 @@
 package io.annealdb.query.select;
 
-import java.util.PriorityQueue;
-import java.util.NoSuchElementException;
-import java.util.List;
-import java.util.Comparator;
-import java.util.Collections;
-import io.annealdb.query.rows.MeasurementRead;
+import io.annealdb.points.Each;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.GroupKey;
-import io.annealdb.points.Each;
+import io.annealdb.query.rows.MeasurementRead;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.PriorityQueue;
+
 /**
  * The answer to one SELECT whose measurements are read in several runs, merged by the names of
  * measurements. A run begins when its first measurement is due, and what it holds goes when it has

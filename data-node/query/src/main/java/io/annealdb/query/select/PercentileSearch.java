@@ -1,6 +1,5 @@
 package io.annealdb.query.select;
 
-import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.Each;
@@ -14,6 +13,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.partial.EqualPoints;

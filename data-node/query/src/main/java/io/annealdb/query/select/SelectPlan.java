@@ -4,22 +4,17 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
-import io.annealdb.query.ResultSeries;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
 import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.SeriesBound;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Set;
 
 /**
@@ -168,7 +163,9 @@ record SelectPlan(
                 SelectRun run = run(fewer, some.reads(), within, checked, () -> {});
                 // A null is no field of a point: rows that are written do without.
                 boolean written = own.select().into();
-                runs.add(some.reads(), written ? run : new WidenedResult(run, header, some.outputs()));
+                runs.add(
+                        some.reads(),
+                        written ? run : new WidenedResult(run, header, some.outputs()));
             }
         }
         return runs;

@@ -1,16 +1,12 @@
 package io.annealdb.query.select;
 
-import io.annealdb.query.RunSink;
-import io.annealdb.query.exec.PointBudget;
-import java.util.function.Supplier;
-import java.util.function.Consumer;
-import io.annealdb.points.SeriesColumns;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
+import io.annealdb.query.RunSink;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
@@ -18,6 +14,7 @@ import io.annealdb.query.exec.Assumptions;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.OutdatedPlanException;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.ReadBudget;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardCatalog;
@@ -27,7 +24,6 @@ import io.annealdb.query.plan.Schema;
 import io.annealdb.query.plan.SelectCompiler;
 import io.annealdb.query.regex.GoRegex;
 import io.annealdb.query.rows.FoundMeasurement;
-import io.annealdb.query.rows.MeasurementRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * From a statement to a {@link SelectRun}: compiles it, plans its subqueries, opens shards, learns

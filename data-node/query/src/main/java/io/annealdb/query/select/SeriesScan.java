@@ -1,23 +1,22 @@
 package io.annealdb.query.select;
 
+import io.annealdb.points.Each;
+import io.annealdb.query.QueryContext;
+import io.annealdb.query.QueryException;
+import io.annealdb.query.QueryMemory;
 import io.annealdb.query.RunSink;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import java.util.List;
-import io.annealdb.query.rows.WholeSeries;
-import io.annealdb.query.rows.GroupChoice;
-import io.annealdb.query.rows.SeriesLimits;
-import io.annealdb.query.rows.SeriesBound;
-import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.rows.RowFetch;
+import io.annealdb.query.plan.ColumnRef;
+import io.annealdb.query.rows.GroupChoice;
 import io.annealdb.query.rows.MeasurementRead;
-import io.annealdb.query.QueryMemory;
-import io.annealdb.query.QueryException;
-import io.annealdb.query.QueryContext;
-import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.Each;
+import io.annealdb.query.rows.RowFetch;
+import io.annealdb.query.rows.SeriesBound;
+import io.annealdb.query.rows.SeriesLimits;
+import io.annealdb.query.rows.WholeSeries;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The stored rows that a SELECT of fields reads, series by series instead of as its answer. It has
  * no subquery, function, GROUP BY, limit or descending order. For one thread.

@@ -1,10 +1,10 @@
 package io.annealdb.query.select;
 
-import io.annealdb.query.QueryException;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.Holding;
+import io.annealdb.query.QueryException;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;

@@ -1,6 +1,5 @@
 package io.annealdb.query.select;
 
-import io.annealdb.query.exec.PointBudget;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
@@ -12,6 +11,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;

@@ -2,10 +2,10 @@ package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
-import io.annealdb.query.exec.PointBudget;
 import io.annealdb.points.FieldType;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
@@ -30,11 +30,7 @@ import java.util.function.Consumer;
  * @param copies whether each measurement is written as one of its own
  */
 record TypedParts(
-        CompiledSelect select,
-        Schema schema,
-        boolean within,
-        boolean copies,
-        PointBudget budget) {
+        CompiledSelect select, Schema schema, boolean within, boolean copies, PointBudget budget) {
     /**
      * @param types of the fields of all measurements
      * @param asStored those whose values are shown each in its own type
@@ -87,7 +83,9 @@ record TypedParts(
                 parts,
                 part ->
                         new SelectPlan.Part(
-                                part.bound, part.schema, reads(part.found, part.read.types, context)));
+                                part.bound,
+                                part.schema,
+                                reads(part.found, part.read.types, context)));
     }
 
     /**

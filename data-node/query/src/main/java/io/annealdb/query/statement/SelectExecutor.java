@@ -1,13 +1,11 @@
 package io.annealdb.query.statement;
 
-import io.annealdb.query.RunSink;
-import java.util.function.Consumer;
-import io.annealdb.query.QueryMemory;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.QueryMemory;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
+import io.annealdb.query.RunSink;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.exec.Assumptions;
 import io.annealdb.query.exec.OutdatedPlanException;

@@ -1,6 +1,5 @@
 package io.annealdb.query.rows;
 
-import io.annealdb.query.exec.PointBudget;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -9,6 +8,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.exec.ColumnReader;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.SelectCompiler;

@@ -9,7 +9,6 @@ import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.query.QueryRequest;
 import io.annealdb.data.query.ReadMode;
 import io.annealdb.data.query.RunningQuery;
-import io.annealdb.data.query.StatementAnswer;
 import io.annealdb.data.query.Statements;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.QueryException;

@@ -1,9 +1,5 @@
 package io.annealdb.data.query;
 
-import io.annealdb.query.RunSink;
-import java.util.function.Consumer;
-import io.annealdb.query.QueryMemory;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.monitor.MonitorTables;
 import io.annealdb.data.peer.ImageSpread;
@@ -20,7 +16,9 @@ import io.annealdb.proto.MetaCommand;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.QueryMemory;
 import io.annealdb.query.QueryResult;
+import io.annealdb.query.RunSink;
 import io.annealdb.query.ast.AccountStatement;
 import io.annealdb.query.ast.DatabaseStatement;
 import io.annealdb.query.ast.DeletingStatement;
@@ -139,10 +137,7 @@ public final class StatementExecutor implements Statements {
 
     @Override
     public Set<ShardId> scan(
-            SelectStatement select,
-            QueryRequest request,
-            RunningQuery running,
-            RunSink runs) {
+            SelectStatement select, QueryRequest request, RunningQuery running, RunSink runs) {
         ShardReadings readings = new ShardReadings(request, running, this::withNames);
         QueryContext context = contextOf(request, readings);
         try (QueryMemory.Room room = context.room()) {

@@ -1,14 +1,12 @@
 package io.annealdb.data.query;
 
-import io.annealdb.query.RunSink;
-import java.util.function.Consumer;
-import java.util.Set;
-import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.points.ShardId;
-import io.annealdb.points.SeriesColumns;
+import io.annealdb.query.RunSink;
+import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The door to queries. Any thread may use it. */
@@ -51,10 +49,7 @@ public interface Statements {
      * @throws UnsupportedOperationException unless it serves the node's clients
      */
     default Set<ShardId> scan(
-            SelectStatement select,
-            QueryRequest request,
-            RunningQuery running,
-            RunSink runs) {
+            SelectStatement select, QueryRequest request, RunningQuery running, RunSink runs) {
         throw new UnsupportedOperationException("no scans here: " + select);
     }
 

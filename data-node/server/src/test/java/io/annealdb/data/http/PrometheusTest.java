@@ -1,21 +1,22 @@
 package io.annealdb.data.http;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.LongStream;
-import io.annealdb.points.FieldType;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesColumns;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
+import io.annealdb.data.http.answer.DocumentBytes;
+import io.annealdb.data.http.prometheus.MessageTooLargeException;
+import io.annealdb.data.http.prometheus.RemoteSeries;
 import io.annealdb.data.node.RealCluster;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.proto.prometheus.Label;
 import io.annealdb.proto.prometheus.Matcher;
 import io.annealdb.proto.prometheus.ReadRequest;
@@ -25,7 +26,7 @@ import io.annealdb.proto.prometheus.SelectedSeries;
 import io.annealdb.proto.prometheus.Selection;
 import io.annealdb.proto.prometheus.Series;
 import io.annealdb.proto.prometheus.WriteRequest;
-import io.annealdb.query.ResultSeries;
+import io.annealdb.query.Spill;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,13 +35,15 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PrometheusTest {
     private static final String SELECT_UP =
@@ -276,6 +279,18 @@ class PrometheusTest {
         assertThat(series.getLabelsList())
                 .extracting(label -> label.getName() + ":" + label.getValue())
                 .containsExactly(labels.split(";"));
+    }
+
+    @Test
+    void aResponseThatIsTooLargeIsRefusedAsSoonAsThatIsKnown() {
+        RemoteSeries response = new RemoteSeries(1_000, new DocumentBytes(() -> Spill.NONE));
+        response.beginSelection();
+        response.expect(50);
+        response.add(samples("a", 5, 55));
+
+        assertThatThrownBy(() -> response.expect(50)).isInstanceOf(MessageTooLargeException.class);
+        assertThatThrownBy(() -> response.add(samples("b", 5, 55)))
+                .isInstanceOf(MessageTooLargeException.class);
     }
 
     @Test

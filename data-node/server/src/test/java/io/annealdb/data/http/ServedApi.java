@@ -1,9 +1,5 @@
 package io.annealdb.data.http;
 
-import io.annealdb.query.RunSink;
-import java.util.function.Consumer;
-import io.annealdb.query.ast.SelectStatement;
-import io.annealdb.points.SeriesColumns;
 import com.codahale.metrics.MetricRegistry;
 import io.annealdb.data.account.AccountSettings;
 import io.annealdb.data.account.Accounts;
@@ -31,10 +27,13 @@ import io.annealdb.image.DatabaseInfo;
 import io.annealdb.meta.client.InMemoryMeta;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.ResultSeries;
+import io.annealdb.query.RunSink;
+import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Statement;
 import io.annealdb.repair.job.JobState;
 import java.io.IOException;
@@ -451,10 +450,7 @@ final class ServedApi
 
     @Override
     public synchronized Set<ShardId> scan(
-            SelectStatement select,
-            QueryRequest request,
-            RunningQuery running,
-            RunSink runs) {
+            SelectStatement select, QueryRequest request, RunningQuery running, RunSink runs) {
         String text = select.toString();
         executed.add(text);
         scans.getOrDefault(text, List.of()).forEach(runs::add);

@@ -1,12 +1,13 @@
 package io.annealdb.data.http.prometheus;
 
+import com.google.protobuf.CodedOutputStream;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.TreeMap;
 import java.util.Map;
-import com.google.protobuf.CodedOutputStream;
-import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.points.SeriesKey;
+import java.util.TreeMap;
+
 /**
  * Writes the labels of a series as fields of its message: its tags and {@code __name__}, sorted by
  * name. For one thread.

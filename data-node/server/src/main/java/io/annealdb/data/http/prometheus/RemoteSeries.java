@@ -1,29 +1,18 @@
 package io.annealdb.data.http.prometheus;
 
-import io.annealdb.query.RunSink;
 import com.google.protobuf.CodedOutputStream;
-import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.points.SeriesKey;
 import com.google.protobuf.WireFormat;
 import io.annealdb.data.http.answer.DocumentBytes;
 import io.annealdb.points.FieldType;
-import io.annealdb.proto.prometheus.Label;
+import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.proto.prometheus.ReadResponse;
 import io.annealdb.proto.prometheus.SelectedSeries;
-import io.annealdb.query.ResultSeries;
-import io.annealdb.query.RowBlock;
-import io.annealdb.query.StoredColumns;
-import io.annealdb.query.StoredRows;
-import io.annealdb.query.StoredRun;
+import io.annealdb.query.RunSink;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Iterator;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Gathers the answers to the selections of a request as the bytes of a {@link ReadResponse}: its

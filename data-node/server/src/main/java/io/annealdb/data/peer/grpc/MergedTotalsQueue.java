@@ -37,7 +37,10 @@ final class MergedTotalsQueue implements ShardQueue {
         readAhead();
         GroupTotals merged = take(taken);
         try {
-            while (!left.isEmpty() && !merged.exceedLimit() && readAhead() && merged.hasRoomFor(ahead)) {
+            while (!left.isEmpty()
+                    && !merged.exceedLimit()
+                    && readAhead()
+                    && merged.hasRoomFor(ahead)) {
                 GroupTotals next = take(taken);
                 if (merged.isEmpty()) {
                     next.merge(merged); // those of a shard without rows may count in no memory

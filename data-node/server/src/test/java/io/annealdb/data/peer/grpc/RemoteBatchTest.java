@@ -1,6 +1,5 @@
 package io.annealdb.data.peer.grpc;
 
-import io.annealdb.query.exec.PointBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +29,7 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.plan.CallSpec;

@@ -234,4 +234,29 @@ class LargeSubqueriesTest {
 
         assertThat(cluster.roundTrips() - trips).isEqualTo(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({"32000, true", "33000, false"})
+    void aSeriesWithTooManyResultsTravels(int buckets, boolean inShards) {
+        FakeCluster cluster = new FakeCluster(100_000, 1, 5).create("db");
+        cluster.write("db", "m,h=a i=1i 5", "m,h=b i=2i 31000").keepingNames(1 << 20).large();
+        String statement =
+                "SELECT max(x) FROM (SELECT max(i) AS x FROM m GROUP BY time(1ns), * fill(none)$)"
+                        + " WHERE time >= 0 AND time < "
+                        + buckets;
+
+        assertThat(assertSameAnswer(cluster, statement)).isEqualTo(inShards);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, true", "8000, false"})
+    void groupsTravelWhereMemoryHasNoRoomToListTheirSeries(long share, boolean inShards) {
+        FakeCluster cluster = cluster(280).large();
+        String statement =
+                "SELECT max(x) FROM (SELECT max(i) AS x FROM m GROUP BY h) WHERE time >= 0 AND time < 200";
+
+        Answer.read(cluster, statement, Contexts.withShare(share));
+
+        assertThat(cluster.subqueries() > 0).isEqualTo(inShards);
+    }
 }

@@ -1,7 +1,6 @@
 package io.annealdb.query.rows;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
@@ -15,7 +14,6 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
-import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
@@ -28,9 +26,7 @@ import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +39,6 @@ import java.util.function.UnaryOperator;
  * and which rows count. For one statement and one thread.
  */
 public final class MeasurementRead {
-    /** A measurement is tried with so many of the latest joint reads: types may alternate. */
-    private static final int OPEN_JOINTS_MAX = 8;
-
     private final FoundMeasurement found;
     private final Set<String> names;
     private final Map<String, FieldType> fieldsOfStatement;
@@ -69,7 +62,7 @@ public final class MeasurementRead {
 
     /**
      * @param fieldsOfStatement of all that FROM names: a name among them is a field in conditions,
-     *     also where this measurement lacks it, and of that type, whatever it is here
+     *     also where this measurement has none, and of that type, whatever it is here
      */
     public MeasurementRead(
             FoundMeasurement found,
@@ -148,69 +141,24 @@ public final class MeasurementRead {
      * @param reads of one statement, all to give the same columns
      */
     public static List<MeasurementRead> together(List<MeasurementRead> reads) {
-        if (reads.size() < 2) {
-            return reads;
-        }
-        List<Joint> all = new ArrayList<>();
-        for (MeasurementRead read : reads) {
-            if (!joinsOneOf(all, read)) {
-                all.add(new Joint(read));
-            }
-        }
-        return Each.map(all, Joint::read);
+        return reads.size() < 2 ? reads : JointRead.of(reads);
     }
 
-    /** Not before another read of its measurement: their order decides between equal rows. */
-    private static boolean joinsOneOf(List<Joint> all, MeasurementRead read) {
-        for (Joint joint : Iterables.limit(Lists.reverse(all), OPEN_JOINTS_MAX)) {
-            if (joint.names.contains(read.measurement())) {
-                return false;
-            }
-            if (joint.add(read)) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether another one reads the same series of the same sources, but for its measurement. */
+    boolean hasSourcesOf(MeasurementRead other) {
+        return picked == other.picked && sources().equals(other.sources());
     }
 
-    /** Measurements that are read together, while they are gathered. */
-    private static final class Joint {
-        private final MeasurementRead first;
-        private final Set<String> names; // in order they are sorted at once
-        private final Map<String, FieldType> fields;
-        private long bytes;
+    FoundMeasurement found() {
+        return found;
+    }
 
-        Joint(MeasurementRead first) {
-            this.first = first;
-            this.names = new LinkedHashSet<>(first.names);
-            this.fields = new HashMap<>(first.found.fields());
-            this.bytes = NamedMeasurements.bytes(first.measurement());
-        }
-
-        /** False if it does not go with these. */
-        boolean add(MeasurementRead read) {
-            boolean added =
-                    bytes < NamedMeasurements.BYTES_MAX
-                            && read.picked == first.picked
-                            && read.found.goesWith(first.found, fields)
-                            && read.sources().equals(first.sources())
-                            && names.add(read.measurement());
-            if (added) {
-                bytes += NamedMeasurements.bytes(read.measurement());
-                fields.putAll(read.found.fields());
-            }
-            return added;
-        }
-
-        MeasurementRead read() {
-            if (names.size() == first.names.size()) {
-                return first;
-            }
-            MeasurementRead all = new MeasurementRead(first, first.found.withFields(fields), names);
-            all.want(first.wanted);
-            all.everyRow = first.everyRow;
-            return all;
-        }
+    /** The same columns of more measurements, which have these fields together. */
+    MeasurementRead widened(Set<String> measurements, Map<String, FieldType> fields) {
+        MeasurementRead all = new MeasurementRead(this, found.withFields(fields), measurements);
+        all.want(wanted);
+        all.everyRow = everyRow;
+        return all;
     }
 
     /** The same rows, out of other sources. */

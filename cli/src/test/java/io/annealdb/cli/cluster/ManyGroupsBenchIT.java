@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,50 @@ class ManyGroupsBenchIT {
     private static final int CONTAINERS = 50_000;
     private static final int STEPS_AN_HOUR = 240;
 
+    private static final int AGENTS = 300;
+
+    /** Twenty of Telegraf's, with about as many fields and series as each has on a host. */
+    private static final List<Plugin> PLUGINS =
+            List.of(
+                    new Plugin("cpu", 10, 9),
+                    new Plugin("disk", 7, 6),
+                    new Plugin("diskio", 11, 8),
+                    new Plugin("docker_container_blkio", 10, 6),
+                    new Plugin("docker_container_cpu", 6, 12),
+                    new Plugin("docker_container_mem", 32, 6),
+                    new Plugin("docker_container_net", 8, 6),
+                    new Plugin("interrupts", 1, 20),
+                    new Plugin("kernel", 5, 1),
+                    new Plugin("mem", 34, 1),
+                    new Plugin("net", 8, 4),
+                    new Plugin("netstat", 13, 1),
+                    new Plugin("nginx", 7, 1),
+                    new Plugin("nstat", 110, 1),
+                    new Plugin("processes", 10, 1),
+                    new Plugin("procstat", 45, 4),
+                    new Plugin("sensors", 3, 8),
+                    new Plugin("swap", 6, 1),
+                    new Plugin("system", 7, 1),
+                    new Plugin("systemd_units", 3, 30));
+
+    private record Plugin(String name, int fields, int series) {
+        /** The series of all agents, one after the other, at 30 s. */
+        String line(int row) {
+            int number = row % (AGENTS * series);
+            StringJoiner values = new StringJoiner(",");
+            for (int field = 0; field < fields; field++) {
+                values.add(name + field + "=" + (row + 31 * field) % 997 + ".5");
+            }
+            return "%s,host=h%d,id=%d %s %d000000000"
+                    .formatted(
+                            name,
+                            number / series,
+                            number % series,
+                            values,
+                            30 * (row / (AGENTS * series)));
+        }
+    }
+
     @TempDir Path dir;
 
     @Test
@@ -51,6 +96,22 @@ class ManyGroupsBenchIT {
                                     .formatted(run, run + 1));
             measure(cluster, run -> "SELECT last(value) FROM /^metric_1/ GROUP BY *");
             measure(cluster, run -> "SELECT last(value) FROM /.*/ GROUP BY * SLIMIT 10");
+        }
+    }
+
+    @Test
+    void fiftyMinutesOfTwentyPlugins() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.query(1, "", "CREATE DATABASE out");
+            for (Plugin plugin : PLUGINS) {
+                write(cluster, AGENTS * plugin.series * 100, plugin::line);
+            }
+            String statement =
+                    "SELECT mean(*) INTO out..:MEASUREMENT FROM /.*/ WHERE time >= %dm"
+                            + " AND time < %dm GROUP BY time(5m), *";
+            measure(cluster, run -> statement.formatted(5 * run, 5 * run + 5));
+            measure(cluster, run -> statement.formatted(0, 50));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,52 @@ class DifferentFieldsTest {
         assertThat(Answer.of(cluster, "SELECT mean(*) FROM /.*/ GROUP BY *")).startsWith("m000");
         assertThat(Answer.of(cluster, "SELECT * FROM /.*/")).startsWith("m000");
         assertThat(cluster.widestScan()).isBetween(20, 80);
+    }
+
+    @Test
+    void intoOfASubqueryIsIgnored() {
+        write(8, 20);
+        String statement = "SELECT * FROM (SELECT count(*) %s FROM /.*/)";
+        assertThat(Answer.of(cluster, statement.formatted("INTO other..:MEASUREMENT")))
+                .startsWith("m000")
+                .isEqualTo(Answer.of(cluster, statement.formatted("")));
+    }
+
+    @Test
+    void aNarrowMeasurementIsNotReadForTheFieldsOfAWideNeighbour() {
+        cluster.write("db", "narrow v=1 5");
+        for (int f = 0; f < 100; f++) {
+            cluster.write("db", "wide w" + f + "=1 5");
+        }
+        assertThat(Answer.once(cluster, "SELECT sum(*) FROM /.*/").lines()).hasSize(2);
+        assertThat(cluster.totals()).isEqualTo(2 * cluster.open("db", null, 0, 9).size());
+    }
+
+    /** As Telegraf writes the metrics of Prometheus: gauges and histograms in any order. */
+    @ParameterizedTest
+    @CsvSource({"sum(*), ASC", "sum(*), DESC", "*, ASC"})
+    void copiesAreReadByTheirFieldsWhateverTheirNames(String columns, String order) {
+        String buckets =
+                IntStream.range(0, 20)
+                        .mapToObj(bucket -> "le" + bucket + "=" + bucket)
+                        .collect(Collectors.joining(","));
+        for (int m = 100; m < 300; m++) {
+            cluster.write("db", "m%d %s 5".formatted(m, m % 2 == 0 ? "gauge=" + m : buckets));
+        }
+        String statement = "SELECT %s INTO other..:MEASUREMENT FROM /.*/ ORDER BY time %s";
+
+        List<String> series =
+                Answer.once(cluster, statement.formatted(columns, order)).lines().toList();
+
+        assertThat(series).hasSize(200);
+        assertThat(series.subList(0, 100))
+                .allMatch(
+                        line ->
+                                line.matches(
+                                        "m(\\d+) \\| time \\S+( \\S+)? \\| \\d \\1.0( null)?"));
+        assertThat(series.subList(100, 200)).allMatch(line -> line.endsWith(" 8.0 9.0"));
+        assertThat(cluster.allClosed()).isTrue();
+        assertThat(cluster.scans()).isLessThanOrEqualTo(2 * cluster.open("db", null, 0, 9).size());
     }
 
     @Test

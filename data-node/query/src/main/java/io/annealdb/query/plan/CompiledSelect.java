@@ -11,7 +11,7 @@ import java.util.List;
  * evaluated. What it means on the data at hand is {@link BoundSelect}.
  *
  * @param fields without {@code time}; never empty
- * @param into whether the rows are written as points
+ * @param into whether the rows are written as points; as in InfluxDB, those of a subquery never are
  * @param timeName the name of the time column
  * @param condition without time; null if nothing is left
  * @param lowerBound whether the statement itself bounds time below

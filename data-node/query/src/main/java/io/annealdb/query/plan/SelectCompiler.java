@@ -87,7 +87,7 @@ public final class SelectCompiler {
         CompiledSelect select =
                 new CompiledSelect(
                         fields,
-                        statement.into() != null,
+                        statement.into() != null && around == null,
                         timeName,
                         where.rest() == null ? null : normal(where.rest()),
                         where.min() != null || around != null && around.lowerBound(),

@@ -11,18 +11,19 @@ import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 
 /**
- * The answer to one SELECT whose measurements are read in several runs, merged by the names of
- * measurements. A run begins when its first measurement is due, and what it holds goes when it has
- * ended. For one thread.
+ * The answer to one SELECT whose measurements are read in several runs. A run begins when its first
+ * measurement is due, and what it holds goes when it has ended. For one thread.
  */
 final class MergedRuns implements SelectResult {
     private static final class Run {
         private final SelectResult result;
+        private final int position; // among the runs, as they were added
         private GroupKey name; // of the series that is next; before that, of its first measurement
         private ResultSeries next; // null until it is asked for
 
-        Run(SelectResult result, GroupKey first) {
+        Run(SelectResult result, int position, GroupKey first) {
             this.result = result;
+            this.position = position;
             this.name = first;
         }
     }
@@ -31,21 +32,38 @@ final class MergedRuns implements SelectResult {
     private final PriorityQueue<Run> left;
     private final Runnable release;
 
-    /**
-     * @param release gives back the shards; run once
-     */
-    MergedRuns(boolean ascending, Runnable release) {
-        this.order = ascending ? Comparator.naturalOrder() : Comparator.reverseOrder();
-        this.left = new PriorityQueue<>(Comparator.comparing(run -> run.name, order));
+    private MergedRuns(Comparator<GroupKey> order, Runnable release) {
+        this.order = order;
+        this.left =
+                new PriorityQueue<>(
+                        Comparator.<Run, GroupKey>comparing(run -> run.name, order)
+                                .thenComparingInt(run -> run.position));
         this.release = release;
     }
 
     /**
+     * Merged by the names of measurements.
+     *
+     * @param release gives back the shards; run once
+     */
+    static MergedRuns byName(boolean ascending, Runnable release) {
+        return new MergedRuns(
+                ascending ? Comparator.naturalOrder() : Comparator.reverseOrder(), release);
+    }
+
+    /** One run after the other, whatever their names. */
+    static MergedRuns inTurn(Runnable release) {
+        return new MergedRuns((one, other) -> 0, release);
+    }
+
+    /**
+     * Before any is read.
+     *
      * @param reads at least one, of measurements that no other run has
      */
     void add(List<MeasurementRead> reads, SelectResult run) {
         GroupKey first = Collections.min(Each.map(reads, read -> keyOf(read.measurement())), order);
-        left.add(new Run(run, first));
+        left.add(new Run(run, left.size(), first));
     }
 
     private static GroupKey keyOf(String measurement) {

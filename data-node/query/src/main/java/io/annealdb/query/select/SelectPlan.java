@@ -23,11 +23,19 @@ import java.util.Set;
  * @param parts at least one, in the order of their first measurements
  * @param subqueries those of its own FROM; theirs are in their plans
  * @param shards of its own FROM
- * @param readsTarget whether it may read the measurement that is written: a part that is read later
- *     would see the rows of those before
  */
 record SelectPlan(
-        List<Part> parts, List<SubquerySource> subqueries, OpenShards shards, boolean readsTarget) {
+        List<Part> parts, List<SubquerySource> subqueries, OpenShards shards, Target target) {
+    /** Where its rows go. */
+    enum Target {
+        /** Into the answer, or into one measurement that it does not read. */
+        ONE,
+        /** Into a measurement that it may read: a later part would see the rows of those before. */
+        ONE_THAT_IS_READ,
+        /** Those of each measurement into one of the same name: their order does not matter. */
+        COPIES
+    }
+
     /** Of so many parts at most the measurements alternate in the answer: they run side by side. */
     static final int INTERLEAVED_MAX = 4;
 
@@ -81,7 +89,7 @@ record SelectPlan(
     }
 
     SelectPlan with(List<Part> others) {
-        return new SelectPlan(others, subqueries, shards, readsTarget);
+        return new SelectPlan(others, subqueries, shards, target);
     }
 
     /**
@@ -143,14 +151,18 @@ record SelectPlan(
             List<String> around, boolean within, QueryContext context, Runnable release) {
         BoundSelect grouped = bound().groupedAlsoBy(around);
         boolean ascending = grouped.select().ascending() || within && !grouped.calls().isEmpty();
-        QueryContext shared = context.dividedBy(Math.min(parts.size(), INTERLEAVED_MAX));
-        MergedRuns runs = new MergedRuns(ascending, release);
+        boolean copies = target == Target.COPIES;
+        QueryContext shared =
+                context.dividedBy(copies ? 1 : Math.min(parts.size(), INTERLEAVED_MAX));
+        MergedRuns runs =
+                copies ? MergedRuns.inTurn(release) : MergedRuns.byName(ascending, release);
         for (Part part : parts) {
             BoundSelect own = part == parts.get(0) ? grouped : part.bound().groupedAlsoBy(around);
             QueryContext checked = SeriesBound.checked(part.reads(), shards, shared);
             // Series that are still to be counted are counted over all measurements together.
-            boolean together = readsTarget || checked.limits().maxSelectSeries() > 0;
-            List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part);
+            boolean together =
+                    target == Target.ONE_THAT_IS_READ || checked.limits().maxSelectSeries() > 0;
+            List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part, copies);
             if (parts.size() == 1 && narrow.isEmpty()) {
                 return run(own, part.reads(), within, checked, release);
             }

@@ -252,13 +252,19 @@ public final class SelectStart {
                         () -> tags == null ? FoundMeasurement.tags(found, shards) : tags,
                         !subqueries.isEmpty(),
                         SubquerySource.columns(subqueries, found));
-        boolean copies = statement.into() != null && statement.into().name().isEmpty();
+        boolean copies = select.into() && statement.into().name().isEmpty();
         return new SelectPlan(
                 new TypedParts(select, schema, select != outermost, copies, budget)
                         .of(found, context, notes::add),
                 subqueries,
                 shards,
-                Iterables.any(found, each -> each.name().equals(target)));
+                copies ? SelectPlan.Target.COPIES : targetAmong(found));
+    }
+
+    private SelectPlan.Target targetAmong(List<FoundMeasurement> found) {
+        return Iterables.any(found, each -> each.name().equals(target))
+                ? SelectPlan.Target.ONE_THAT_IS_READ
+                : SelectPlan.Target.ONE;
     }
 
     /**

@@ -53,9 +53,6 @@ final class ShorterReads {
                             inner.of(part.reads(), select)));
         }
         return new SelectPlan(
-                parts,
-                List.copyOf(inner.copies.values()),
-                subquery.shards(),
-                subquery.readsTarget());
+                parts, List.copyOf(inner.copies.values()), subquery.shards(), subquery.target());
     }
 }

@@ -142,9 +142,14 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
         return end;
     }
 
-    /** Tags by key, sorted; immutable, and made for the caller. */
+    /**
+     * Tags by key, sorted; immutable, and made for the caller. It keeps nothing: who holds a key
+     * counts {@link #heapBytes} for it.
+     */
     public SortedMap<String, String> tags() {
-        String[] words = parsed().tags;
+        Parsed known = parsed;
+        String[] words =
+                (known == null ? parse(new String(bytes, StandardCharsets.UTF_8)) : known).tags;
         SortedMap<String, String> tags = new TreeMap<>();
         for (int at = 0; at < words.length; at += 2) {
             tags.put(words[at], words[at + 1]);

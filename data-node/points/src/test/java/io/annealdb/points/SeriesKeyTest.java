@@ -11,6 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class SeriesKeyTest {
     @Test
+    void aKeyDoesNotGrowWhenItsTagsAreRead() {
+        SeriesKey key = SeriesKey.ofCanonical("cpu,host=a");
+
+        assertThat(key.tags()).containsEntry("host", "a");
+        assertThat(key).extracting("parsed").isNull();
+    }
+
+    @Test
     void tagsAreSortedByTheirBytesAndEmptyOnesLeftOut() {
         SeriesKey key = SeriesKey.of("m", Map.of("b", "1", "a", "2", "c", ""));
         assertThat(key).hasToString("m,a=2,b=1");

@@ -34,6 +34,7 @@ class ManyGroupsBenchIT {
     private static final int STEPS_AN_HOUR = 240;
 
     private static final int AGENTS = 300;
+    private static final int SPARSE_SERIES = 20_000;
 
     /** Twenty of Telegraf's, with about as many fields and series as each has on a host. */
     private static final List<Plugin> PLUGINS =
@@ -116,6 +117,17 @@ class ManyGroupsBenchIT {
     }
 
     @Test
+    void twoThousandMetricsAsFieldsOfOneMeasurement() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.query(1, "", "CREATE DATABASE out");
+            write(cluster, 10 * SPARSE_SERIES, ManyGroupsBenchIT::tenOfAllMetrics);
+            measure(cluster, "SELECT * INTO out..copy%d FROM metrics GROUP BY *"::formatted);
+            measure(cluster, "SELECT mean(*) INTO out..mean%d FROM metrics GROUP BY *"::formatted);
+        }
+    }
+
+    @Test
     void aYearOfAThousandHosts() throws IOException {
         try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "2")) {
             cluster.query(1, "", "CREATE DATABASE d");
@@ -179,6 +191,15 @@ class ManyGroupsBenchIT {
                 }
             }
         }
+    }
+
+    private static String tenOfAllMetrics(int row) {
+        int series = row % SPARSE_SERIES;
+        StringJoiner fields = new StringJoiner(",");
+        for (int field = 0; field < 10; field++) {
+            fields.add("metric_" + (10 * series + field) % METRICS + "=1.5");
+        }
+        return "metrics,id=%d %s %d000000000".formatted(series, fields, 30 * (row / SPARSE_SERIES));
     }
 
     /** Metrics that follow one another have the values in turn. */

@@ -140,10 +140,12 @@ class MixedTypesTest {
         assertThat(answer("SELECT * INTO copy..:MEASUREMENT FROM /.*/ GROUP BY *"))
                 .isEqualTo(
                         """
-                        boiler unit=a | time n v w | 0 null 71.5 null | 1000 null off null
-                        log unit= | time n v w | 0 1.0 up null | 1000 2.5 down null
-                        pump unit=a | time n v w | 0 null 3 4.0
-                        valve unit=a | time n v w | 0 null true null\
+                        boiler unit=a | time v | 0 71.5
+                        boiler unit=a | time v | 1000 off
+                        log | time n v | 0 1.0 up
+                        log | time n v | 1000 2.5 down
+                        pump unit=a | time v w | 0 3 4.0
+                        valve unit=a | time v | 0 true\
                         """);
         assertThat(notes).isEmpty();
     }

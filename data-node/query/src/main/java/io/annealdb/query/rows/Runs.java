@@ -96,8 +96,11 @@ public final class Runs {
             }
         }
         boolean[] present = full ? null : new boolean[bits.length];
-        for (int at = 0; !full && at < present.length; at++) {
-            present[at] = from[at % width].has(at / width);
+        for (int field = 0; !full && field < width; field++) {
+            Column column = from[field];
+            for (int row = 0, at = field; column.type() != null && row < rows; row++, at += width) {
+                present[at] = column.has(row);
+            }
         }
         long[] times = rows == run.size() ? run.times() : Arrays.copyOf(run.times(), rows);
         return new StoredRun(number, run.series(), columns, times, bits, present, texts);

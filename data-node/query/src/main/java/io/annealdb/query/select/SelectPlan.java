@@ -172,7 +172,7 @@ record SelectPlan(
             List<String> header = own.header();
             for (FieldParts.Part some : narrow) {
                 BoundSelect fewer = some.bound().groupedAlsoBy(around);
-                SelectRun run = run(fewer, some.reads(), within, checked, () -> {});
+                SelectResult run = run(fewer, some.reads(), within, checked, () -> {});
                 // A null is no field of a point: rows that are written do without.
                 boolean written = own.select().into();
                 runs.add(
@@ -190,12 +190,17 @@ record SelectPlan(
         return List.copyOf(tags);
     }
 
-    private SelectRun run(
+    private SelectResult run(
             BoundSelect bound,
             List<MeasurementRead> reads,
             boolean within,
             QueryContext context,
             Runnable release) {
+        boolean keptApart =
+                target == Target.COPIES || parts.size() == 1 && parts.get(0).reads().size() == 1;
+        if (keptApart && SeriesCopy.fits(bound, reads, context)) {
+            return new SeriesCopy(bound, reads, shards, context, release);
+        }
         return bound.calls().isEmpty()
                 ? new StoredSelect(bound, reads, shards, within, context, release)
                 : new CallSelect(bound, reads, shards, within, context, release);

@@ -5,12 +5,10 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredRows;
-import io.annealdb.query.StoredRun;
 import io.annealdb.query.ast.Fill;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.RowExpr;
-import io.annealdb.query.rows.Runs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -35,9 +33,7 @@ final class ComputedRows implements StoredRows {
     /** By input: the bits that fill() gives a row without a value; null for none. */
     private final Long[] fillers;
 
-    private SeriesColumns run; // null once all its rows were given
-    private StoredRun shown; // the same; null until it is needed
-    private int row;
+    private RunRows run; // the last that was computed; null before the first
 
     ComputedRows(NumericSelect select, GroupKey group, Source source) {
         this.select = select;
@@ -56,42 +52,26 @@ final class ComputedRows implements StoredRows {
 
     @Override
     public boolean hasNext() {
-        return run != null || source.hasNext();
+        return hasComputedRows() || source.hasNext();
+    }
+
+    private boolean hasComputedRows() {
+        return run != null && run.hasNext();
     }
 
     @Override
     public Object[] next() {
-        Column[] columns = current().columns();
-        Object[] values = new Object[1 + columns.length];
-        values[0] = run.times()[row];
-        for (int i = 0; i < columns.length; i++) {
-            values[1 + i] = OutputRows.shown(Values.of(columns[i], row));
-        }
-        skip(1);
-        return values;
+        return current().next();
     }
 
     @Override
     public RowBlock nextBlock(int rowsMax) {
-        int size = Math.min(rowsMax, current().size() - row);
-        if (shown == null) {
-            shown = Runs.rowByRow(0, run, run.size(), select.outputs());
-        }
-        StoredRun[] runs = new StoredRun[size];
-        int[] offsets = new int[size];
-        for (int i = 0; i < size; i++) {
-            runs[i] = shown;
-            offsets[i] = row + i;
-        }
-        skip(size);
-        return new RowBlock(size, runs, offsets);
+        return current().nextBlock(rowsMax);
     }
 
     /** For a caller who takes rows in no other way. A float that is not finite stands for null. */
     SeriesColumns nextRun() {
-        SeriesColumns next = current();
-        skip(next.size());
-        return next;
+        return current().takeAll();
     }
 
     /** Whether one block can have all rows that are left; there must be some. */
@@ -100,21 +80,12 @@ final class ComputedRows implements StoredRows {
         return !source.hasNext();
     }
 
-    private void skip(int rows) {
-        row += rows;
-        if (row == run.size()) {
-            run = null;
-            shown = null;
-            row = 0;
-        }
-    }
-
-    private SeriesColumns current() {
+    private RunRows current() {
         if (!hasNext()) {
             throw new NoSuchElementException("no more rows");
         }
-        if (run == null) {
-            run = outputs(inputs());
+        if (!hasComputedRows()) {
+            run = new RunRows(outputs(inputs()), select.outputs());
         }
         return run;
     }

@@ -7,19 +7,13 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.ResultSeries;
-import io.annealdb.query.RowBlock;
 import io.annealdb.query.StoredColumns;
-import io.annealdb.query.StoredRows;
-import io.annealdb.query.StoredRun;
-import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.RowExpr;
-import io.annealdb.query.rows.Runs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.stream.IntStream;
 
 /**
@@ -61,7 +55,7 @@ final class CopiedRuns {
         Column[] columns = new Column[shownOffsets.length];
         Arrays.setAll(columns, column -> run.columns()[shownOffsets[column]]);
         SeriesKey series = run.series();
-        Rows rows = new Rows(new SeriesColumns(series, run.times(), columns), shown);
+        RunRows rows = new RunRows(new SeriesColumns(series, run.times(), columns), shown);
         return new ResultSeries(series.measurement(), tagsOf(series), shownHeader, true, rows);
     }
 
@@ -88,52 +82,5 @@ final class CopiedRuns {
         shownHeader = List.copyOf(names);
         int[] inOrder = IntStream.range(0, outputs.length).toArray();
         shown = new StoredColumns(new String[outputs.length], null, inOrder, shownTypes);
-    }
-
-    private static final class Rows implements StoredRows {
-        private final SeriesColumns run;
-        private final StoredRun byRow;
-        private int row;
-
-        Rows(SeriesColumns run, StoredColumns columns) {
-            this.run = run;
-            this.byRow = Runs.rowByRow(0, run, run.size(), columns);
-        }
-
-        @Override
-        public SeriesKey series() {
-            return run.series();
-        }
-
-        @Override
-        public boolean hasNext() {
-            return row < run.size();
-        }
-
-        @Override
-        public Object[] next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("no more rows");
-            }
-            Object[] values = new Object[1 + run.columns().length];
-            values[0] = run.times()[row];
-            for (int column = 1; column < values.length; column++) {
-                values[column] = OutputRows.shown(Values.of(run.columns()[column - 1], row));
-            }
-            row++;
-            return values;
-        }
-
-        @Override
-        public RowBlock nextBlock(int rowsMax) {
-            int size = Math.min(rowsMax, run.size() - row);
-            StoredRun[] runs = new StoredRun[size];
-            int[] rows = new int[size];
-            for (int i = 0; i < size; i++) {
-                runs[i] = byRow;
-                rows[i] = row++;
-            }
-            return new RowBlock(size, runs, rows);
-        }
     }
 }

@@ -20,6 +20,7 @@ import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.exec.ScanFilter;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.FieldRanges;
 import io.annealdb.query.plan.SeriesFilter;
@@ -131,6 +132,14 @@ public final class MeasurementRead {
             out.add(last);
         }
         return out;
+    }
+
+    /** Those that have any of some fields, to give these; reads as for {@link #each}. */
+    public static List<MeasurementRead> giving(
+            List<MeasurementRead> reads, List<ColumnRef> fields, QueryContext context) {
+        List<ColumnReader.Wanted> wanted = Each.map(fields, ColumnReader.Wanted::of);
+        return Each.filter(
+                each(reads, read -> read.wanting(wanted), context), MeasurementRead::hasAny);
     }
 
     /**

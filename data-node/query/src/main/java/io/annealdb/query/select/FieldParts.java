@@ -22,9 +22,7 @@ final class FieldParts {
     /** Outputs that a part may have beyond those of its narrowest measurement. */
     private static final int SLACK = 32;
 
-    /**
-     * The same for copies: these make a group of each series, and are not waited for by a panel.
-     */
+    /** The same for copies: with a group for each series, an output costs more than a part. */
     private static final int COPY_SLACK = 4;
 
     /** Each part is a request to each node; where there would be more, parts get wider. */

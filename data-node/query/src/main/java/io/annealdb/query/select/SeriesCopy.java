@@ -1,13 +1,11 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
-import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Fill;
-import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
@@ -49,12 +47,8 @@ final class SeriesCopy implements SelectResult {
             OpenShards shards,
             QueryContext context,
             Runnable release) {
-        List<ColumnReader.Wanted> fields = Each.map(bound.columns(), ColumnReader.Wanted::of);
         this.reads =
-                MeasurementRead.together(
-                        Each.filter(
-                                MeasurementRead.each(reads, read -> read.wanting(fields), context),
-                                MeasurementRead::givesRows));
+                MeasurementRead.together(MeasurementRead.giving(reads, bound.columns(), context));
         this.shards = shards;
         this.context = context.part();
         this.release = release;

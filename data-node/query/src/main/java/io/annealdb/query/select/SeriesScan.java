@@ -5,7 +5,6 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.RunSink;
-import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.rows.GroupChoice;
@@ -44,14 +43,8 @@ final class SeriesScan {
     }
 
     private List<MeasurementRead> readsOf(SelectPlan.Part part, OpenShards shards) {
-        List<ColumnReader.Wanted> fields =
-                Each.map(
-                        Each.filter(part.bound().columns(), ColumnRef::field),
-                        ColumnReader.Wanted::of);
-        List<MeasurementRead> each =
-                Each.filter(
-                        MeasurementRead.each(part.reads(), read -> read.wanting(fields), context),
-                        MeasurementRead::givesRows);
+        List<ColumnRef> fields = Each.filter(part.bound().columns(), ColumnRef::field);
+        List<MeasurementRead> each = MeasurementRead.giving(part.reads(), fields, context);
         QueryContext checked = SeriesBound.checked(each, shards, context);
         if (SeriesLimits.of(part.bound(), checked).any()) {
             QueryContext listing = checked.part();

@@ -13,8 +13,10 @@ import io.annealdb.query.grammar.ParseException;
 import io.annealdb.query.statement.SelectExecutor;
 import io.annealdb.query.statement.ShowExecutor;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -180,5 +182,23 @@ final class Answer {
             case BOOLEAN -> bits != 0;
             case STRING -> new String(run.texts()[field][(int) bits], StandardCharsets.UTF_8);
         };
+    }
+
+    /** Each value with its series, time and field; no nulls. */
+    static List<String> values(FakeCluster cluster, String statement) {
+        List<String> values = new ArrayList<>();
+        for (String line : of(cluster, statement).lines().toList()) {
+            String[] parts = line.split(" \\| ");
+            String series = parts[0].replace(" z=", " z").replaceAll(" z$", "");
+            String[] columns = parts[1].split(" ");
+            for (int row = 2; row < parts.length; row++) {
+                String[] cells = parts[row].split(" ");
+                for (int column = 1; column < cells.length; column++) {
+                    values.add(String.join(" ", series, cells[0], columns[column], cells[column]));
+                }
+            }
+        }
+        values.removeIf(value -> value.endsWith(" null"));
+        return values;
     }
 }

@@ -2,7 +2,6 @@ package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,22 +23,8 @@ class SeriesCopyTest {
         }
     }
 
-    /** Each value with its series, time and field. */
     private List<String> values(String statement) {
-        List<String> values = new ArrayList<>();
-        for (String line : Answer.of(cluster, statement).lines().toList()) {
-            String[] parts = line.split(" \\| ");
-            String series = parts[0].replace(" z=", " z").replaceAll(" z$", "");
-            String[] columns = parts[1].split(" ");
-            for (int row = 2; row < parts.length; row++) {
-                String[] cells = parts[row].split(" ");
-                for (int column = 1; column < cells.length; column++) {
-                    values.add(String.join(" ", series, cells[0], columns[column], cells[column]));
-                }
-            }
-        }
-        values.removeIf(value -> value.endsWith(" null"));
-        return values;
+        return Answer.values(cluster, statement);
     }
 
     @ParameterizedTest

@@ -46,6 +46,12 @@ public final class ByteReader {
         return end - at;
     }
 
+    /** The byte that is read next. */
+    public int peekByte() {
+        need(1);
+        return bytes[at] & 0xFF;
+    }
+
     public int readByte() {
         need(1);
         return bytes[at++] & 0xFF;

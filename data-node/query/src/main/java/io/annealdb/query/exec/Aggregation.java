@@ -25,6 +25,7 @@ import java.util.function.Predicate;
  * @param filter which rows count
  * @param subquery whose columns the calls and the filter read; empty if they read stored fields
  * @param rowsMax of the statement; unless it is 0, totals are sent with the number of their rows
+ * @param dense whether each bucket has a state of each call, as earlier releases read totals
  */
 public record Aggregation(
         List<String> tags,
@@ -33,7 +34,8 @@ public record Aggregation(
         List<ColumnRef> beside,
         RowFilter filter,
         Optional<Projection> subquery,
-        long rowsMax) {
+        long rowsMax,
+        boolean dense) {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
@@ -50,22 +52,28 @@ public record Aggregation(
 
     /** Of all rows, and with nothing beside the calls. */
     public Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
-        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty(), 0);
+        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty(), 0, false);
     }
 
     /** The same as a shard computes it, where no rows are looked at by whoever merges. */
     public Aggregation with(List<ColumnRef> columns, RowFilter rows) {
-        return new Aggregation(tags, calls, times, columns, rows, subquery, rowsMax);
+        return new Aggregation(tags, calls, times, columns, rows, subquery, rowsMax, dense);
     }
 
     /** The same of the rows of a subquery. */
     public Aggregation over(Projection rows) {
-        return new Aggregation(tags, calls, times, beside, filter, Optional.of(rows), rowsMax);
+        return new Aggregation(
+                tags, calls, times, beside, filter, Optional.of(rows), rowsMax, dense);
     }
 
     /** The same under a limit on rows. */
     Aggregation countingTo(long limit) {
-        return new Aggregation(tags, calls, times, beside, filter, subquery, limit);
+        return new Aggregation(tags, calls, times, beside, filter, subquery, limit, dense);
+    }
+
+    /** The same for a node that reads no sparse totals. */
+    public Aggregation withDenseTotals() {
+        return new Aggregation(tags, calls, times, beside, filter, subquery, rowsMax, true);
     }
 
     /** Whether it takes a look at a stored row to know if it counts. */

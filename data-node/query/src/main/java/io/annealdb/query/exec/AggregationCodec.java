@@ -194,7 +194,8 @@ final class AggregationCodec {
                 FilterCodec.list(in, () -> column(in)),
                 FilterCodec.filter(in),
                 in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty(),
-                0);
+                0,
+                false);
     }
 
     private static Projection projection(ByteReader in) {

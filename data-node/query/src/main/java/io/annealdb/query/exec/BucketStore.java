@@ -41,6 +41,7 @@ final class BucketStore {
     private final Aggregation what;
     private final PickedRow beside;
     private final Spill spill;
+    private final boolean keepsValues;
     private final ByteWriter buckets = new ByteWriter(256);
 
     /** Several calls go through the pieces side by side, and one of them may be ahead. */
@@ -52,6 +53,7 @@ final class BucketStore {
         this.what = what;
         this.beside = beside;
         this.spill = spill;
+        this.keepsValues = !what.portable();
     }
 
     /** What is held before groups are written down. */
@@ -143,7 +145,7 @@ final class BucketStore {
      */
     private List<Piece> save(GroupStates states, int[] slots, boolean unlessSmall) {
         long apartFrom =
-                states.spillable(slots) > pieceBytes()
+                keepsValues && BucketCodec.spillable(states, slots) > pieceBytes()
                         ? Math.min(APART_BYTES_MIN, pieceBytes())
                         : Long.MAX_VALUE;
         List<Piece> pieces = new ArrayList<>(0);
@@ -152,8 +154,7 @@ final class BucketStore {
         int from = 0;
         for (int at = 0; at < slots.length; at++) {
             int before = buckets.size();
-
-            long more = states.save(slots[at], buckets, spill, apartFrom);
+            long more = BucketCodec.save(states, slots[at], buckets, spill, apartFrom);
             if (at > from && heapBytes + more > pieceBytes()) {
                 pieces.add(
                         cut(
@@ -200,7 +201,7 @@ final class BucketStore {
     GroupStates load(Piece piece) {
         GroupStates states = empty();
         ByteReader in = new ByteReader(spill.read(piece.offset, piece.length), 0, piece.length);
-        states.load(0, piece.count, in, spill);
+        BucketCodec.load(states, 0, piece.count, in, spill);
         return states;
     }
 

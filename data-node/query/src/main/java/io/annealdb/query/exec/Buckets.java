@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.query.plan.Times;
 import java.util.Arrays;
 
 /**
@@ -228,6 +229,11 @@ final class Buckets {
 
     long start(int slot) {
         return starts[slot];
+    }
+
+    /** An unbounded range begins in 1970, to the eye. */
+    long shownStart(int slot) {
+        return starts[slot] == Times.MIN ? 0 : starts[slot];
     }
 
     /** Whether a group has a slot. */

@@ -6,6 +6,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.query.plan.ColumnRef;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class ColumnReader {
     private final List<Wanted> wanted;
     private final List<String> scanned;
     private final int[] places; // in the scan, one a column wanted; -1 for none
+    private final Column[] allMissing;
     private final UnaryOperator<SeriesColumns> projection;
 
     /**
@@ -62,6 +64,8 @@ public final class ColumnReader {
         fields.forEach(name -> placeOf.putIfAbsent(name, placeOf.size()));
         this.scanned = List.copyOf(placeOf.keySet());
         this.places = Each.toInts(wanted, w -> placeOf.getOrDefault(w.name(), -1));
+        this.allMissing = new Column[places.length];
+        Arrays.fill(allMissing, Column.MISSING);
         this.projection = UnaryOperator.identity();
     }
 
@@ -69,6 +73,7 @@ public final class ColumnReader {
             ColumnReader of, List<String> scanned, UnaryOperator<SeriesColumns> projection) {
         this.wanted = of.wanted;
         this.places = of.places;
+        this.allMissing = of.allMissing;
         this.scanned = scanned;
         this.projection = projection;
     }
@@ -97,14 +102,31 @@ public final class ColumnReader {
         return run.columns()[places[number]];
     }
 
+    /**
+     * Lists which of the first columns wanted have values.
+     *
+     * @param numbers is given them; it has room for all that are looked at
+     * @return how many there are
+     */
+    int filled(SeriesSummary run, int[] numbers) {
+        SeriesSummary.Column[] columns = run.columns();
+        int count = 0;
+        for (int number = 0; number < numbers.length; number++) {
+            if (columns[places[number]] != null) {
+                numbers[count++] = number;
+            }
+        }
+        return count;
+    }
+
     public SeriesColumns read(SeriesColumns run) {
         SeriesColumns scan = projection.apply(run);
-        Column[] columns = new Column[places.length];
+        Column[] stored = scan.columns();
+        Column[] columns = allMissing.clone();
         for (int i = 0; i < columns.length; i++) {
-            columns[i] =
-                    places[i] < 0
-                            ? Column.MISSING
-                            : cast(scan.columns()[places[i]], wanted.get(i), scan.size());
+            if (places[i] >= 0 && stored[places[i]] != Column.MISSING) {
+                columns[i] = cast(stored[places[i]], wanted.get(i), scan.size());
+            }
         }
         return new SeriesColumns(scan.series(), scan.times(), columns);
     }

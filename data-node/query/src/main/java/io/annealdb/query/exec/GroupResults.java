@@ -3,25 +3,21 @@ package io.annealdb.query.exec;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.query.StoredColumns;
-import io.annealdb.query.StoredRun;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PortablePartial;
 import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.CallSpec.Aggregate;
-import io.annealdb.query.plan.Times;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Reads the results of calls out of {@link GroupStates}, in the forms that answers take. */
 final class GroupResults {
@@ -31,25 +27,21 @@ final class GroupResults {
     private final Aggregation what;
     private final boolean hasColumnsBeside;
     private final Buckets buckets;
-    private final List<PartialAggregate> states;
+    private final Cells cells;
+    private final CallStates states;
     private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
-    /**
-     * @param states by call; null for one without a field
-     */
     GroupResults(
             Aggregation what,
             boolean hasColumnsBeside,
             Buckets buckets,
-            List<PartialAggregate> states) {
+            Cells cells,
+            CallStates states) {
         this.what = what;
         this.hasColumnsBeside = hasColumnsBeside;
         this.buckets = buckets;
+        this.cells = cells;
         this.states = states;
-    }
-
-    private PortablePartial portable(int call) {
-        return (PortablePartial) states.get(call);
     }
 
     /** A percentile without a state of its own has that of the median. */
@@ -64,10 +56,17 @@ final class GroupResults {
         return own != null ? own : indexes.get(call.asMedian());
     }
 
+    /** The cells that a call has of some buckets. */
+    private IntStream cellsOf(int[] slots, int call) {
+        return Arrays.stream(slots)
+                .map(slot -> cells.find(slot, call))
+                .filter(cell -> cell != Cells.NONE);
+    }
+
     /** Whether a call, by its place, has a result in some bucket of a group. */
     boolean hasResult(int group, int call) {
-        return Arrays.stream(buckets.of(group))
-                .anyMatch(slot -> !states.get(call).results(slot).isEmpty());
+        return cellsOf(buckets.of(group), call)
+                .anyMatch(cell -> !states.get(call).results(cell).isEmpty());
     }
 
     /**
@@ -77,9 +76,9 @@ final class GroupResults {
      * @param alone whether the statement has no other call
      */
     CallRun points(int group, Aggregate spec, boolean alone) {
-        PartialAggregate state = states.get(indexOf(spec));
+        int call = indexOf(spec);
+        PartialAggregate state = states.get(call);
         FieldType type = spec.resultType();
-
         boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
         int[] slots = buckets.inOrder(group);
         CallRun out = new CallRun(type, slots.length);
@@ -87,17 +86,22 @@ final class GroupResults {
                 && type != FieldType.STRING
                 && !hasColumnsBeside) {
             for (int slot : slots) {
-                if (numbers.any(slot)) {
+                int cell = cells.find(slot, call);
+                if (cell != Cells.NONE && numbers.any(cell)) {
                     out.add(
-                            ownTime ? numbers.time(slot) : shownStart(buckets.start(slot)),
-                            numbers.bits(slot));
+                            ownTime ? numbers.time(cell) : buckets.shownStart(slot),
+                            numbers.bits(cell));
                 }
             }
             return out;
         }
         for (int slot : slots) {
-            for (PartialAggregate.Result result : state.results(slot, spec)) {
-                long time = ownTime ? result.time() : shownStart(buckets.start(slot));
+            int cell = cells.find(slot, call);
+            if (cell == Cells.NONE) {
+                continue;
+            }
+            for (PartialAggregate.Result result : state.results(cell, spec)) {
+                long time = ownTime ? result.time() : buckets.shownStart(slot);
                 out.add(time, result.value(), result.beside());
             }
         }
@@ -108,12 +112,18 @@ final class GroupResults {
      * The same of a call with several results a bucket: in short runs, as there may be very many.
      */
     Iterator<CallRun> eachPoint(int group, Aggregate spec) {
-        PartialAggregate state = states.get(indexOf(spec));
-
+        int call = indexOf(spec);
+        PartialAggregate state = states.get(call);
         return Iterators.concat(
                 Iterators.transform(
-                        Arrays.stream(buckets.inOrder(group)).iterator(),
-                        slot -> inRuns(state.each(slot), spec, shownStart(buckets.start(slot)))));
+                        Arrays.stream(buckets.inOrder(group))
+                                .filter(slot -> cells.find(slot, call) != Cells.NONE)
+                                .iterator(),
+                        slot ->
+                                inRuns(
+                                        state.each(cells.find(slot, call)),
+                                        spec,
+                                        buckets.shownStart(slot))));
     }
 
     private static Iterator<CallRun> inRuns(
@@ -135,94 +145,16 @@ final class GroupResults {
         };
     }
 
-    /**
-     * The results of all calls in a group side by side, as rows; null if there are none. Only of
-     * portable states, and without strings.
-     *
-     * @param shown the buckets that have a row, in the order of the answer; null for those with a
-     *     result
-     */
-    StoredRun rows(int group, GroupKey key, StoredColumns columns, long[] shown) {
-        int[] slots = withResult(buckets.inOrder(group));
-        if (slots.length == 0) {
-            return null;
-        }
-        int width = states.size();
-        long[] times = shown == null ? times(slots) : shown;
-        long[] bits = new long[times.length * width];
-        boolean[] present = new boolean[bits.length];
-        for (int call = 0; call < width; call++) {
-            PortablePartial state = portable(call);
-            boolean any = false;
-            for (int i = 0, row = 0; i < slots.length; i++, row++) {
-                while (shown != null && shown[row] != buckets.start(slots[i])) {
-                    row++;
-                }
-                if (state.any(slots[i])) {
-                    bits[row * width + call] = state.bits(slots[i]);
-                    present[row * width + call] = true;
-                    any = true;
-                }
-            }
-            if (any && shown != null && what.calls().get(call).counts()) {
-                for (int at = call; at < present.length; at += width) {
-                    present[at] = true; // nothing was counted there: 0
-                }
-            }
-        }
-        return new StoredRun(0, key.series(), columns, times, bits, present, null);
-    }
-
-    /** The same with a column for each call, and a row for each bucket that has a result. */
-    SeriesColumns columns(int group, SeriesKey series) {
-        int[] slots = withResult(buckets.inOrder(group));
-        Column[] columns = new Column[states.size()];
-        for (int call = 0; call < columns.length; call++) {
-            PortablePartial state = portable(call);
-            long[] bits = new long[slots.length];
-            boolean[] present = new boolean[slots.length];
-            for (int row = 0; row < slots.length; row++) {
-                present[row] = state.any(slots[row]);
-                bits[row] = present[row] ? state.bits(slots[row]) : 0;
-            }
-            columns[call] = new Column(what.calls().get(call).resultType(), bits, present, null);
-        }
-        return new SeriesColumns(series, times(slots), columns);
-    }
-
-    private int[] withResult(int[] slots) {
-        int count = 0;
-        for (int slot : slots) {
-            if (anyResult(slot)) {
-                slots[count++] = slot;
-            }
-        }
-        return count == slots.length ? slots : Arrays.copyOf(slots, count);
-    }
-
-    private boolean anyResult(int slot) {
-        for (int call = 0; call < states.size(); call++) {
-            if (portable(call).any(slot)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private long[] times(int[] slots) {
-        boolean ownTime = what.showsPointTime() && what.calls().get(0).selects();
-        long[] times = new long[slots.length];
-        for (int i = 0; i < slots.length; i++) {
-            times[i] = ownTime ? portable(0).time(slots[i]) : shownStart(buckets.start(slots[i]));
-        }
-        return times;
+    /** Those of all calls in a group side by side; only of portable states, and without strings. */
+    GroupRows rows(int group) {
+        return new GroupRows(what, buckets, cells, states, buckets.inOrder(group));
     }
 
     /** When the one point of a group came that a call has picked over the whole range. */
     OptionalLong pickedTime(int group, Aggregate spec) {
-        PartialAggregate state = states.get(indexOf(spec));
-        return Arrays.stream(buckets.of(group))
-                .mapToObj(state::results)
+        int call = indexOf(spec);
+        return cellsOf(buckets.of(group), call)
+                .mapToObj(states.get(call)::results)
                 .flatMap(List::stream)
                 .mapToLong(PartialAggregate.Result::time)
                 .findFirst();
@@ -230,14 +162,10 @@ final class GroupResults {
 
     /** Of a percentile over the whole range, whose point is not shown. */
     Optional<ValueRank> valueRank(int group, Aggregate spec) {
-        int[] slots = buckets.of(group);
-        return slots.length == 0
+        int call = indexOf(spec);
+        OptionalInt cell = cellsOf(buckets.of(group), call).findFirst();
+        return cell.isEmpty()
                 ? Optional.empty()
-                : ((QuantilePartial) states.get(indexOf(spec))).valueRank(slots[0]);
-    }
-
-    /** An unbounded range begins in 1970, to the eye. */
-    private static long shownStart(long start) {
-        return start == Times.MIN ? 0 : start;
+                : ((QuantilePartial) states.get(call)).valueRank(cell.getAsInt());
     }
 }

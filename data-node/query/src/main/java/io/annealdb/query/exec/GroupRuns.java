@@ -69,11 +69,6 @@ final class GroupRuns {
         return anyLong && isLong(large.getOrDefault(group, 0L));
     }
 
-    /** Whether {@link #merged}, once it is called, gives a group that is not in memory. */
-    boolean hasLongGroups() {
-        return anyLong;
-    }
-
     /** Takes in the runs of other rows, which lie on the same statement's disk. */
     void addAll(GroupRuns others) {
         others.large.forEach(this::addLarge);

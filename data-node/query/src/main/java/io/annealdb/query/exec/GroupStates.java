@@ -1,106 +1,114 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
-import io.annealdb.points.codec.ByteReader;
-import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
-import io.annealdb.query.partial.PortablePartial;
-import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ReadTimes;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * All that the rows of groups have come to: a state for each aggregate, with a slot for each bucket
- * of time met in each group. Groups are numbered from 0.
+ * All that the rows of groups have come to: a slot for each bucket of time met in each group, and a
+ * state for each aggregate with {@link Cells} for these. Groups are numbered from 0.
  */
 final class GroupStates {
     /** A bucket in {@link Buckets}, and the same in the state of a call, with room to grow. */
-    private static final int BUCKET_BYTES = 30;
+    static final int BUCKET_BYTES = 30;
 
-    private static final int SLOT_BYTES = 50;
-
-    /** What a state that keeps values or points takes for a bucket, beside these. */
-    private static final int KEEPER_BYTES = 250;
+    static final int SLOT_BYTES = 50;
 
     /** Of a state without slots. */
     private static final int OBJECT_BYTES = 300;
 
     private final Aggregation what;
+    private final boolean maySkipCalls;
     private final GroupResults results;
     private final Buckets buckets;
-
-    private final List<PartialAggregate> states = new ArrayList<>();
+    private final Cells cells;
+    private final CallStates states;
 
     /**
-     * By call: how many buckets there were when it last took values; and the sum of these. Where
-     * rows have one field each, calls are filled one after the other.
+     * By call: how many dense buckets there were when it last took values; and the sum of these.
+     * Where rows have one field each, calls are filled one after the other.
      */
     private final int[] reached;
 
     private long reachedInAll;
+    private int[] filled; // the calls that have values in a summary; null until one comes
 
     /**
      * @param beside reads the columns wanted at the points that selectors pick
      */
     GroupStates(Aggregation what, PickedRow beside) {
+        this(what, beside, !what.dense());
+    }
+
+    private GroupStates(Aggregation what, PickedRow beside, boolean maySkipCalls) {
         this.what = what;
-        this.reached = new int[what.calls().size()];
-
+        this.maySkipCalls = maySkipCalls;
+        this.states = new CallStates(what, beside);
+        this.cells = new Cells(states.size());
+        this.reached = new int[states.size()];
         this.buckets = new Buckets(what.times().ascending());
-        this.results = new GroupResults(what, !beside.columns().isEmpty(), buckets, states);
+        this.results = new GroupResults(what, !beside.columns().isEmpty(), buckets, cells, states);
+    }
 
-        for (Aggregate call : what.calls()) {
-            states.add(
-                    call.argument().field()
-                            ? PartialAggregate.of(
-                                    call, beside, what.times().ascending(), what.showsPointTime())
-                            : null);
-        }
+    /** States whose buckets all stay dense. */
+    static GroupStates dense(Aggregation what, PickedRow beside) {
+        return new GroupStates(what, beside, false);
     }
 
     /** What the states take, about. */
     long heapBytes() {
-        return (BUCKET_BYTES + (long) SLOT_BYTES * states.size()) * buckets.size() + valueBytes();
+        long dense = (long) states.size() * cells.denseAmong(buckets.size());
+        return (long) BUCKET_BYTES * buckets.size()
+                + SLOT_BYTES * (dense + cells.sparseCells())
+                + cells.heapBytes(buckets.size())
+                + states.valueBytes();
     }
 
     /**
-     * The part of an estimate that stands for slots which no call has needed yet.
+     * The part of an estimate that stands for cells which no call has needed yet.
      *
      * @param bytes {@link #heapBytes} or {@link #allocatedBytes}
      */
     long unfilledPartOf(long bytes) {
-        long unfilled = (long) states.size() * buckets.size() - reachedInAll;
-        return unfilled == 0
-                ? 0
-                : (bytes - valueBytes()) / (states.size() + 1) * unfilled / buckets.size();
+        long unfilled = (long) states.size() * cells.denseAmong(buckets.size()) - reachedInAll;
+        if (unfilled == 0 || !cells.areAllDense()) {
+            return SLOT_BYTES * unfilled;
+        }
+        return (bytes - states.valueBytes()) / (states.size() + 1) * unfilled / buckets.size();
     }
 
-    /** What portable states take, by the length of their arrays. */
+    /** What portable and {@link #dense} states take, by the length of their arrays. */
     long allocatedBytes() {
-        long ofSlot = Buckets.SLOT_BYTES;
-        for (int call = 0; call < states.size(); call++) {
-            ofSlot += portable(call).slotBytes();
-        }
         return OBJECT_BYTES * (states.size() + 2L)
-                + ofSlot * buckets.capacity()
+                + (Buckets.SLOT_BYTES + states.slotBytes()) * buckets.capacity()
                 + buckets.tableBytes()
-                + valueBytes();
+                + states.valueBytes();
     }
 
-    /** The state of a call that is about to take values, with room for all buckets. */
-    private PartialAggregate grown(int call) {
-        PartialAggregate state = states.get(call);
-        if (reached[call] < buckets.size()) {
+    /** The state of a call that is about to take values, with room for all its cells so far. */
+    PartialAggregate grown(int call) {
+        PartialAggregate state = states.changing(call);
+        int dense = cells.denseAmong(buckets.size());
+        if (!cells.areAllDense()) {
+            state.reserve(cells.needed(call));
+        } else if (reached[call] < dense) {
             state.reserve(buckets.capacity());
-            reachedInAll += buckets.size() - reached[call];
-            reached[call] = buckets.size();
         }
+        reachedInAll += dense - reached[call];
+        reached[call] = dense;
         return state;
+    }
+
+    /** Before buckets come in which so many calls have values. */
+    void expect(int filledCalls) {
+        if (maySkipCalls && Cells.areFew(filledCalls, states.size())) {
+            cells.beginSparse(buckets.size());
+        }
     }
 
     /** Of all groups. */
@@ -110,19 +118,29 @@ final class GroupStates {
 
     /** What the points take that are picked in a bucket, on average. */
     long pickedBytesOfBucket() {
-        long bytes = 0;
-        for (PartialAggregate state : states) {
-            bytes += state == null ? 0 : state.pickedBytes();
-        }
-        return bytes / Math.max(1, buckets.size());
+        return Each.sum(states.made(), PartialAggregate::pickedBytes) / Math.max(1, buckets.size());
     }
 
-    private long valueBytes() {
-        long bytes = 0;
-        for (int call = 0; call < states.size(); call++) {
-            bytes += states.get(call) == null ? 0 : states.get(call).valueBytes();
+    /** Whether few of so many calls have values in a run whose first columns are theirs. */
+    static boolean isSparse(SeriesColumns run, int calls) {
+        int filledCalls = 0;
+        for (int call = 0; call < calls && Cells.areFew(filledCalls, calls); call++) {
+            filledCalls += run.columns()[call].type() == null ? 0 : 1;
         }
-        return bytes;
+        return Cells.areFew(filledCalls, calls);
+    }
+
+    static boolean isSparse(SeriesSummary run, ColumnReader reader, int calls) {
+        int filledCalls = 0;
+        for (int call = 0; call < calls && Cells.areFew(filledCalls, calls); call++) {
+            filledCalls += reader.column(run, call) == null ? 0 : 1;
+        }
+        return Cells.areFew(filledCalls, calls);
+    }
+
+    /** Whether few calls have values in a bucket. */
+    boolean isSparse(int slot) {
+        return Cells.areFew(cells.count(slot), states.size());
     }
 
     /** Takes in a run: its first columns are the arguments of the aggregates, in order. */
@@ -130,18 +148,28 @@ final class GroupStates {
         if (run.size() == 0) {
             return;
         }
+        if (cells.areAllDense() && isSparse(run, states.size())) {
+            expect(0);
+        }
         cutter.cut(run.times(), buckets, group);
         int[] slots = cutter.hasShortSpans() ? cutter.slotsByRow() : null;
-        for (int call = 0; call < states.size(); call++) {
-            if (states.get(call) == null || run.columns()[call].type() == null) {
-                continue;
+        SeriesColumns.Column[] columns = run.columns();
+        for (int call = 0; call < reached.length; call++) {
+            if (columns[call].type() != null && states.hasField(call)) {
+                add(call, run, cutter, slots);
             }
-            PartialAggregate state = grown(call);
-            if (slots != null && (!readsLess(call) || areInRange(call, run.times()))) {
-                state.addRows(slots, run, call);
-            } else {
-                addSpans(call, cutter, run);
-            }
+        }
+    }
+
+    /**
+     * @param slots by row; null where spans are long
+     */
+    private void add(int call, SeriesColumns run, RunCutter cutter, int[] slots) {
+        if (slots != null && (!readsLess(call) || areInRange(call, run.times()))) {
+            int[] byRow = cells.of(slots, run.size(), call);
+            grown(call).addRows(byRow, run, call);
+        } else {
+            addSpans(call, cutter, run);
         }
     }
 
@@ -164,9 +192,9 @@ final class GroupStates {
     }
 
     private void addSpans(int call, RunCutter cutter, SeriesColumns run) {
-
         boolean readsLess = readsLess(call);
-        PartialAggregate state = states.get(call);
+        int[] bySpan = cells.of(cutter.slots(), cutter.spans(), call);
+        PartialAggregate state = grown(call);
         for (int span = 0; span < cutter.spans(); span++) {
             int first = cutter.firstRow(span);
             int to = cutter.firstRow(span + 1);
@@ -174,59 +202,31 @@ final class GroupStates {
                 first++;
             }
             if (first < to) {
-                state.add(cutter.slot(span), run, call, first, to);
+                state.add(bySpan[span], run, call, first, to);
             }
         }
     }
 
     /** Takes in a run of one bucket by what it comes to; false if its rows are needed. */
     boolean takes(int group, long start, SeriesSummary run, ColumnReader reader) {
+        filled = filled == null ? new int[states.size()] : filled;
+        int count = reader.filled(run, filled);
+        expect(count);
         int slot = buckets.slot(group, start);
         boolean ownTime = what.showsPointTime();
-        for (int call = 0; call < states.size(); call++) {
+        for (int i = 0; i < count; i++) {
+            int call = filled[i];
             SeriesSummary.Column column = reader.column(run, call);
-            boolean taken =
-                    column == null
-                            || column.type() == what.calls().get(call).argument().type()
-                                    && states.get(call).accepts(slot, run, column, ownTime);
-            if (!taken) {
+            if (column.type() != what.calls().get(call).argument().type()
+                    || !states.get(call).accepts(cells.of(slot, call), run, column, ownTime)) {
                 return false;
             }
         }
-        for (int call = 0; call < states.size(); call++) {
-            SeriesSummary.Column column = reader.column(run, call);
-            if (column != null) {
-                grown(call).add(slot, run, column);
-            }
+        for (int i = 0; i < count; i++) {
+            int call = filled[i];
+            grown(call).add(cells.find(slot, call), run, reader.column(run, call));
         }
         return true;
-    }
-
-    private PortablePartial portable(int call) {
-        return (PortablePartial) states.get(call);
-    }
-
-    /** For another node; only of an aggregation that can be sent. */
-    void write(int group, ByteWriter out) {
-        int[] slots = buckets.of(group);
-        out.writeUnsigned(slots.length);
-        for (int slot : slots) {
-            out.writeLong(buckets.start(slot));
-            for (int call = 0; call < states.size(); call++) {
-                states.get(call).send(slot, out);
-            }
-        }
-    }
-
-    /** Adds buckets that the group does not have. */
-    void read(int group, int count, ByteReader in) {
-        reserveMore(count);
-        for (int left = count; left > 0; left--) {
-            int slot = buckets.slot(group, in.readLong());
-            for (int call = 0; call < states.size(); call++) {
-                grown(call).receive(slot, in);
-            }
-        }
     }
 
     boolean hasRows(int group) {
@@ -248,62 +248,27 @@ final class GroupStates {
         return buckets.start(slot);
     }
 
-    /**
-     * Writes a bucket for {@link #load}.
-     *
-     * @param apartFrom so many bytes of a call's values go to the disk by themselves
-     * @return what it takes once it is loaded, about
-     */
-    long save(int slot, ByteWriter out, Spill spill, long apartFrom) {
-        long bytes = BUCKET_BYTES - out.size();
-        out.writeLong(buckets.start(slot));
-        for (PartialAggregate state : states) {
-            if (state instanceof PortablePartial) {
-                state.save(slot, out);
-                bytes += SLOT_BYTES;
-            } else if (state != null) {
-                long values = state.spillable(slot);
-                if (values > 0 && values >= apartFrom) {
-                    state.spill(slot, spill);
-                    values = 0;
-                }
-                state.save(slot, out);
-                bytes += SLOT_BYTES + KEEPER_BYTES + values + state.pickedBytes(slot);
-            }
-        }
-        return bytes + out.size();
+    /** The slot of the bucket of a group that starts at a time, a new one if it is new. */
+    int slot(int group, long start) {
+        return buckets.slot(group, start);
+    }
+
+    Cells cells() {
+        return cells;
+    }
+
+    CallStates calls() {
+        return states;
     }
 
     /** As {@link PartialAggregate#streamLongLists}. */
     void streamLongLists(Spill spill) {
-        for (PartialAggregate state : states) {
-            if (state != null) {
-                state.streamLongLists(spill);
-            }
+        if (what.portable()) {
+            return;
         }
-    }
-
-    /** What the values of some buckets take that can go to the disk by themselves. */
-    long spillable(int[] slots) {
-        long bytes = 0;
-        for (PartialAggregate state : states) {
-            boolean keepsValues = state != null && !(state instanceof PortablePartial);
-            for (int i = 0; keepsValues && i < slots.length; i++) {
-                bytes += state.spillable(slots[i]);
-            }
-        }
-        return bytes;
-    }
-
-    /** Adds buckets that the group does not have. */
-    void load(int group, int count, ByteReader in, Spill spill) {
-        reserveMore(count);
-        for (int left = count; left > 0; left--) {
-            int slot = buckets.slot(group, in.readLong());
-            for (int call = 0; call < states.size(); call++) {
-                if (states.get(call) != null) {
-                    grown(call).load(slot, in, spill);
-                }
+        for (int call = 0; call < states.size(); call++) {
+            if (states.hasField(call)) {
+                states.changing(call).streamLongLists(spill);
             }
         }
     }
@@ -316,18 +281,44 @@ final class GroupStates {
     /** Takes in some slots of other states of the same statement. */
     void merge(int group, GroupStates others, int[] theirs) {
         long[] starts = new long[theirs.length];
+        boolean dense = true;
         for (int i = 0; i < theirs.length; i++) {
             starts[i] = others.start(theirs[i]);
+            if (!others.cells.isDense(theirs[i])) {
+                dense = false;
+                expect(others.cells.count(theirs[i]));
+            }
         }
         int[] slots = new int[theirs.length];
         buckets.slots(group, starts, slots.length, slots);
+        if (dense) {
+            mergeByCall(slots, others, theirs);
+            return;
+        }
+        for (int i = 0; i < slots.length; i++) {
+            mergeBucket(slots[i], others, theirs[i]);
+        }
+    }
+
+    private void mergeByCall(int[] slots, GroupStates others, int[] theirs) {
         for (int call = 0; call < states.size(); call++) {
             if (others.reached[call] > 0) {
+                int[] into = cells.of(slots, slots.length, call);
                 PartialAggregate state = grown(call);
                 PartialAggregate other = others.states.get(call);
                 for (int i = 0; i < slots.length; i++) {
-                    state.merge(slots[i], other, theirs[i]);
+                    state.merge(into[i], other, theirs[i]);
                 }
+            }
+        }
+    }
+
+    private void mergeBucket(int slot, GroupStates others, int theirs) {
+        for (int i = 0; i < others.cells.count(theirs); i++) {
+            int call = others.cells.call(theirs, i);
+            if (others.states.isMade(call)) {
+                int cell = cells.of(slot, call);
+                grown(call).merge(cell, others.states.get(call), others.cells.cell(theirs, i));
             }
         }
     }

@@ -12,8 +12,6 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.HeldBytes;
 import io.annealdb.query.Holding;
-import io.annealdb.query.StoredColumns;
-import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.HeldGroups.Stretch;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.ValueRank;
@@ -35,9 +33,16 @@ import java.util.stream.IntStream;
  * answer.
  */
 public final class GroupTotals implements RowSink, AutoCloseable {
+    /** What comes next in a part that is sent; the heads are those of {@link BucketCodec}. */
+    private static final int END = 0;
+
+    private static final int GROUP = 1;
+    private static final int GROUP_WITH_HEADS = 2;
+
     private final Aggregation what;
     private final PickedRow beside;
     private final boolean takesSummaries;
+    private final boolean portable;
     private final boolean needsOneRow; // of a series
     private final boolean closed;
     private final boolean ascending;
@@ -75,6 +80,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.what = what;
         this.beside = beside;
         this.takesSummaries = what.takesSummaries();
+        this.portable = what.portable();
         this.needsOneRow = what.edge() != Edge.NONE;
         this.closed = wanted != null;
         this.ascending = ascending;
@@ -181,7 +187,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private void noticeFilled(int group) {
         long bytes = groups().heapBytes();
         if (held.isDue(bytes)) {
-            notice(bytes - (what.portable() ? groups().unfilledBytes(group) : 0));
+            notice(bytes - (portable ? groups().unfilledBytes(group) : 0));
         }
     }
 
@@ -376,21 +382,15 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 .flatMap(stretch -> stretch.states().results().valueRank(stretch.group(), call));
     }
 
-    /** Whether a group may have too many buckets for memory, and so for {@link #results}. */
-    public boolean hasLongGroups() {
-        read();
-        return runs != null && runs.hasLongGroups();
-    }
-
-    /** As {@link GroupResults#rows}. */
-    public StoredRun results(GroupKey group, StoredColumns columns, long[] buckets) {
+    /** As {@link GroupResults#rows}; empty for a group with too many buckets for memory. */
+    public Optional<GroupRows> rows(GroupKey group) {
         HeldGroups holder = read().holderOf(group);
         int number = holder.numbers().find(group);
-        if (number < 0) {
-            return null;
+        if (number >= 0 && !holder.pieces(number).isEmpty()) {
+            return Optional.empty();
         }
-        Stretch all = holder.inMemory(number);
-        return all.states().results().rows(all.group(), group, columns, buckets);
+        Stretch all = holder.inMemory(number < 0 ? holder.size() : number); // that has no bucket
+        return Optional.of(all.states().results().rows(all.group()));
     }
 
     /** Whether each call has a result in the only group. */
@@ -457,16 +457,18 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                     }
                     write(key, rest.next(), out);
                 }
-                out.writeByte(0);
+                out.writeByte(END);
                 return out.toBytes();
             }
         };
     }
 
     private static void write(GroupKey key, Stretch stretch, ByteWriter out) {
-        out.writeByte(1);
+        int[] slots = stretch.states().slots(stretch.group());
+        boolean heads = BucketCodec.needHeads(stretch.states(), slots);
+        out.writeByte(heads ? GROUP_WITH_HEADS : GROUP);
         key.write(out);
-        stretch.states().write(stretch.group(), out);
+        BucketCodec.send(stretch.states(), slots, heads, out);
     }
 
     /**
@@ -479,9 +481,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
         totals.rows = what.rowsMax() > 0 ? in.readUnsigned() : 0;
         ByteWriter text = new ByteWriter(64);
-        while (in.readByte() == 1) {
+        for (int mark = in.readByte(); mark != END; mark = in.readByte()) {
+            if (mark != GROUP && mark != GROUP_WITH_HEADS) {
+                throw new MalformedException("a group of totals with the mark " + mark);
+            }
             GroupKey key = GroupKey.read(in, what.tags(), text);
-            totals.groups().read(totals.groups().numbers().of(key), in);
+            totals.groups().read(totals.groups().numbers().of(key), mark == GROUP_WITH_HEADS, in);
         }
         in.end();
         return totals;

@@ -16,8 +16,9 @@ import java.util.Map;
  * Some groups of a statement, numbered from 0, and what their rows have come to: in memory, but for
  * large ones that were read from a run.
  *
- * <p>Groups with few buckets share their states, since there may be millions. One with many has its
- * own: when parts and shards are merged most groups come from one of them, and move without a copy.
+ * <p>Groups with few buckets share their states, since there may be millions. One with many dense
+ * ones has its own: when parts and shards are merged most groups come from one of them, and move
+ * without a copy.
  */
 final class HeldGroups {
     private static final int PIECE_BYTES = 56;
@@ -85,7 +86,9 @@ final class HeldGroups {
 
     /** As {@link GroupStates#add}. */
     void add(int group, SeriesColumns run) {
-        Stretch to = beginChange(group, expectedBuckets(run.size()));
+        int expected = expectedBuckets(run.size());
+        boolean sparse = getsOwn(group, expected) && GroupStates.isSparse(run, what.calls().size());
+        Stretch to = beginChange(group, sparse ? 0 : expected);
         to.states.add(to.group, run, cutter());
         endChange(group);
     }
@@ -96,7 +99,10 @@ final class HeldGroups {
         if (cutter().bucket(run.maxTime()) != start) {
             return false;
         }
-        Stretch to = beginChange(group, expectedBuckets(run.rows()));
+        int expected = expectedBuckets(run.rows());
+        boolean sparse =
+                getsOwn(group, expected) && GroupStates.isSparse(run, reader, what.calls().size());
+        Stretch to = beginChange(group, sparse ? 0 : expected);
         boolean taken = to.states.takes(to.group, start, run, reader);
         endChange(group);
         return taken;
@@ -122,18 +128,19 @@ final class HeldGroups {
         return (int) Math.min(average + 2, RUNS_EXPECTED_MAX * firstRows);
     }
 
-    /** Adds what {@link GroupStates#write} has written. */
-    void read(int group, ByteReader in) {
-        int count = in.readCount(in.remaining() / (Long.BYTES + what.calls().size()), "buckets");
-        Stretch to = beginChange(group, count);
-        to.states.read(to.group, count, in);
+    /** Adds what {@link BucketCodec#send} has written. */
+    void read(int group, boolean heads, ByteReader in) {
+        int leastBytes = Long.BYTES + (heads ? 1 : what.calls().size());
+        int count = in.readCount(in.remaining() / leastBytes, "buckets");
+        Stretch to = beginChange(group, heads ? 0 : count);
+        BucketCodec.receive(to.states, to.group, count, heads, in);
         endChange(group);
     }
 
-    /** As {@link GroupStates#load}. */
+    /** As {@link BucketCodec#load}. */
     void load(int group, int count, ByteReader in, Spill spill) {
-        Stretch to = beginChange(group, count);
-        to.states.load(to.group, count, in, spill);
+        Stretch to = beginChange(group, count > 0 && BucketCodec.isDense(in) ? count : 0);
+        BucketCodec.load(to.states, to.group, count, in, spill);
         endChange(group);
     }
 
@@ -158,7 +165,7 @@ final class HeldGroups {
     void merge(int group, Stretch others) {
         int[] slots = others.states.slots(others.group);
         if (slots.length > 0) {
-            Stretch to = beginChange(group, slots.length);
+            Stretch to = beginChange(group, others.states.isSparse(slots[0]) ? 0 : slots.length);
             to.states.merge(to.group, others.states, slots);
             endChange(group);
         }
@@ -168,17 +175,21 @@ final class HeldGroups {
         return own(group) == null && !shared.hasRows(group);
     }
 
+    private boolean getsOwn(int group, int expectedBuckets) {
+        return allowsOwn && expectedBuckets >= OWN_BUCKETS_MIN && isNew(group);
+    }
+
     /**
      * Own states are not counted until {@link #endChange}.
      *
-     * @param expected how many buckets the group will have, if it is new
+     * @param expected how many buckets the group will have, if it is new; 0 if these are sparse
      */
     private Stretch beginChange(int group, int expected) {
         count(own(group), -1);
         if (allowsOwn && isNew(group)) {
             groupsWithRows++;
             if (expected >= OWN_BUCKETS_MIN) {
-                setOwn(group, new GroupStates(what, beside));
+                setOwn(group, GroupStates.dense(what, beside));
                 own(group).reserveMore(expected);
             }
         }

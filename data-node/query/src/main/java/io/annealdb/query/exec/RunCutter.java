@@ -124,8 +124,9 @@ final class RunCutter {
         return count;
     }
 
-    int slot(int span) {
-        return slots[span];
+    /** By span; longer than needed. */
+    int[] slots() {
+        return slots;
     }
 
     /** Its first row; of the one after the last span, the end of the run. */

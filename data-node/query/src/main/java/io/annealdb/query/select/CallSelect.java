@@ -3,6 +3,7 @@ package io.annealdb.query.select;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -42,6 +43,8 @@ final class CallSelect extends SelectRun {
     private final boolean within;
     private final List<String> tags; // that groups are told apart by, sorted
     private final Supplier<Optional<NumericSelect>> numeric;
+    private final Supplier<Optional<WrittenTotals>> written =
+            Suppliers.memoize(this::writtenTotals);
     private BoundSelect bound;
     private AggregateReads aggregates;
     private List<MeasurementRead> reads; // those of the aggregates
@@ -368,6 +371,13 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
+        if (totals != null && written.get().isPresent()) {
+            Optional<Iterator<Object[]>> plain =
+                    totals.rows(group).flatMap(rows -> written.get().get().rows(group, rows));
+            if (plain.isPresent()) {
+                return plain.get();
+            }
+        }
         boolean hasValues = stored != null && (union == null || union.isInFirst());
         GroupValues.Rows rows = hasValues ? stored.rows(group, ofGroup) : GroupValues.Rows.NONE;
         CallMerge calls =
@@ -397,22 +407,26 @@ final class CallSelect extends SelectRun {
 
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
-        if (reads.isEmpty()) {
+        if (reads.isEmpty() || bound.select().into()) {
             return Optional.empty();
         }
-        Aggregation what = whatIsAsked();
-        boolean possible =
-                !begun()
-                        && Iterables.all(reads, MeasurementRead::rereadable)
-                        && what.portable()
-                        && TotalBlocks.canShow(bound, what);
-        if (!possible) {
+        if (begun() || !showsPlainTotals()) {
             return numeric.get().map(any -> computedBlocks());
         }
-        Iterator<GroupKey> groups = groups();
-        if (totals == null || totals.hasLongGroups()) {
-            return Optional.empty();
-        }
-        return Optional.of(new TotalBlocks(bound, totals, groups, blockBuilder(), context));
+        PeekingIterator<GroupKey> groups = groups();
+        return totals == null
+                ? Optional.empty()
+                : Optional.of(new TotalBlocks(bound, totals, groups, blockBuilder(), context));
+    }
+
+    private boolean showsPlainTotals() {
+        return Iterables.all(reads, MeasurementRead::rereadable)
+                && PlainTotals.fits(bound, whatIsAsked());
+    }
+
+    private Optional<WrittenTotals> writtenTotals() {
+        return bound.select().into() && showsPlainTotals()
+                ? Optional.of(new WrittenTotals(bound))
+                : Optional.empty();
     }
 }

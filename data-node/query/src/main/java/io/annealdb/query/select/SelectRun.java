@@ -1,6 +1,8 @@
 package io.annealdb.query.select;
 
 import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.ResultSeries;
@@ -24,7 +26,7 @@ abstract class SelectRun implements SelectResult {
     private final List<String> columns;
     private final Runnable release;
     private final SeriesLimits seriesLimits;
-    private Iterator<GroupKey> groups;
+    private PeekingIterator<GroupKey> groups;
     private QueryContext ofGroup;
     private ResultSeries next;
     private boolean given;
@@ -90,9 +92,9 @@ abstract class SelectRun implements SelectResult {
     }
 
     /** Begins, if nobody has. */
-    protected final Iterator<GroupKey> groups() {
+    protected final PeekingIterator<GroupKey> groups() {
         if (groups == null) {
-            groups = begin();
+            groups = Iterators.peekingIterator(begin());
         }
         return groups;
     }
@@ -140,7 +142,7 @@ abstract class SelectRun implements SelectResult {
                         new ResultSeries(
                                 key.measurement(),
                                 key.tagMap(),
-                                columns,
+                                rows instanceof WrittenTotals.Rows some ? some.header() : columns,
                                 asked.pointTags(),
                                 true,
                                 asked.select().buckets().zone(),

@@ -138,9 +138,11 @@ class ShortBucketsTest {
                         .toList();
         Aggregation what =
                 new Aggregation(
-                        List.of(),
-                        calls,
-                        new ReadTimes(0, 999, new TimeBuckets(1, 0, ZoneOffset.UTC), true, 0));
+                                List.of(),
+                                calls,
+                                new ReadTimes(
+                                        0, 999, new TimeBuckets(1, 0, ZoneOffset.UTC), true, 0))
+                        .withDenseTotals();
         long[] times = LongStream.range(0, 1_000).toArray();
         Column[] columns = new Column[400];
         Arrays.fill(columns, Column.MISSING);

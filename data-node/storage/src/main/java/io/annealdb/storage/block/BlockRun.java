@@ -27,7 +27,7 @@ final class BlockRun extends Run {
 
     @Override
     public SeriesSummary.Column[] summary() {
-        return reader.statistics(block, feed.byLane());
+        return reader.statistics(block, feed.columns());
     }
 
     @Override

@@ -38,12 +38,17 @@ public final class Feed {
         return lanes.length == 0;
     }
 
-    int size() {
+    public int size() {
         return lanes.length;
     }
 
-    int lane(int place) {
+    public int lane(int place) {
         return lanes[place];
+    }
+
+    /** By place; not to be changed. */
+    public int[] columns() {
+        return columns;
     }
 
     public int column(int place) {
@@ -51,7 +56,7 @@ public final class Feed {
     }
 
     /** Negative if the lane is not fed. */
-    int placeOf(int lane) {
+    public int placeOf(int lane) {
         return lanes.length == laneCount ? lane : Arrays.binarySearch(lanes, lane);
     }
 

@@ -46,6 +46,10 @@ public abstract class Run {
         this.maxTime = maxTime;
     }
 
+    public final Feed feed() {
+        return feed;
+    }
+
     public final long minTime() {
         return minTime;
     }
@@ -55,7 +59,7 @@ public abstract class Run {
     }
 
     /**
-     * What the run comes to, by lane, null where a lane has no value; known without loading it.
+     * What the run comes to, by its places in the {@link #feed}; known without loading it.
      *
      * @return null if that is not known
      */

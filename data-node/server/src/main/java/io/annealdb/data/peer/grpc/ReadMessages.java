@@ -104,6 +104,7 @@ final class ReadMessages {
                 .setShardId(shard.value())
                 .setPredicate(encode(question.series()))
                 .setAggregation(UnsafeByteOperations.unsafeWrap(question.what().encode()))
+                .setSparse(!question.what().dense())
                 .setAsItIs(asItIs)
                 .setAcrossShards(question.progress().isPresent())
                 .build();
@@ -154,10 +155,11 @@ final class ReadMessages {
     }
 
     static Question.Totals decode(TotalsRequest request) {
+        Aggregation what = Aggregation.decode(request.getAggregation().toByteArray());
         Question.Totals question =
                 new Question.Totals(
                         predicate(request.getPredicate()),
-                        Aggregation.decode(request.getAggregation().toByteArray()));
+                        request.getSparse() ? what : what.withDenseTotals());
         return request.getAcrossShards() ? question.acrossShards() : question;
     }
 

@@ -8,6 +8,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
@@ -86,6 +87,19 @@ class ServedTotalsTest {
         assertThat(heldHere.get()).isGreaterThan(100 * GROUPS);
         arrived.close();
         assertThat(heldHere).hasValue(0);
+    }
+
+    @Test
+    void aCallerOfAnEarlierReleaseGetsDenseTotals() {
+        TotalsRequest request =
+                ReadMessages.encode(
+                        new ShardId(7),
+                        new Question.Totals(new SeriesPredicate.Every(), LAST),
+                        false);
+
+        assertThat(ReadMessages.decode(request).what().dense()).isFalse();
+        assertThat(ReadMessages.decode(request.toBuilder().clearSparse().build()).what().dense())
+                .isTrue();
     }
 
     /** As the holding of a read does whose caller has gone. */

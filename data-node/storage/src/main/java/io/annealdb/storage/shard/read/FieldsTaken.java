@@ -18,8 +18,8 @@ final class FieldsTaken implements RowSink {
     /** Begins the next series; returns whether the last had each field that its shard has. */
     boolean endSeries(ScanLanes lanes) {
         boolean all = !lanes.isEmpty();
-        for (int field = 0; field < taken.length; field++) {
-            all &= taken[field] || !lanes.has(field);
+        for (int field = 0; field < taken.length && all; field++) {
+            all = taken[field] || !lanes.has(field);
         }
         Arrays.fill(taken, false);
         return all;
@@ -68,8 +68,9 @@ final class FieldsTaken implements RowSink {
 
     private void note(SeriesColumns rows) {
         for (int field = 0; field < taken.length; field++) {
-            for (int row = 0; row < rows.size() && !taken[field]; row++) {
-                taken[field] = rows.columns()[field].has(row);
+            SeriesColumns.Column column = rows.columns()[field];
+            for (int row = 0; column.type() != null && row < rows.size() && !taken[field]; row++) {
+                taken[field] = column.has(row);
             }
         }
     }

@@ -71,12 +71,13 @@ final class LaneRanges {
 
     /** Whether no row of a run is wanted, as its statistics tell without reading it. */
     private boolean miss(Run run) {
-        SeriesSummary.Column[] byLane = run.summary();
-        if (byLane == null) {
+        SeriesSummary.Column[] byPlace = run.summary();
+        if (byPlace == null) {
             return false;
         }
         for (LaneRange each : ranges) {
-            SeriesSummary.Column column = byLane[each.lane];
+            int place = run.feed().placeOf(each.lane);
+            SeriesSummary.Column column = place < 0 ? null : byPlace[place];
             if (column == null
                     || !each.range.meets(each.number(column.min()), each.number(column.max()))) {
                 return true;

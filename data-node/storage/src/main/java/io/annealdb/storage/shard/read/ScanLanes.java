@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
@@ -25,6 +26,10 @@ final class ScanLanes {
     /** For each field its lanes, the one of the type taken first. */
     private final int[][] lanesOf;
 
+    /** For each lane its fields: several where one is asked for twice. */
+    private final int[][] fieldsOf;
+
+    private final SeriesColumns.Column[] allMissing;
     private final boolean plain;
     private final boolean casts;
 
@@ -34,6 +39,9 @@ final class ScanLanes {
     private ScanLanes(Shape.Column[] lanes, int[][] lanesOf, LaneRanges ranges) {
         this.lanes = lanes;
         this.lanesOf = lanesOf;
+        this.fieldsOf = fieldsOf(lanes.length, lanesOf);
+        this.allMissing = new SeriesColumns.Column[lanesOf.length];
+        Arrays.fill(allMissing, SeriesColumns.Column.MISSING);
         this.ranges = ranges;
         this.plain = plain();
         this.casts = !plain && Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
@@ -55,6 +63,17 @@ final class ScanLanes {
         }
         Shape.Column[] all = lanes.keySet().toArray(Shape.Column[]::new);
         return new ScanLanes(all, lanesOf, new LaneRanges(scan.ranges(), fields, all, lanesOf));
+    }
+
+    private static int[][] fieldsOf(int lanes, int[][] lanesOf) {
+        int[][] fieldsOf = new int[lanes][];
+        for (int field = 0; field < lanesOf.length; field++) {
+            for (int lane : lanesOf[field]) {
+                int[] own = {field};
+                fieldsOf[lane] = fieldsOf[lane] == null ? own : Ints.concat(fieldsOf[lane], own);
+            }
+        }
+        return fieldsOf;
     }
 
     private static List<FieldType> taken(Set<FieldType> types) {
@@ -86,18 +105,18 @@ final class ScanLanes {
      * What a run comes to, field by field; null if that is not known, or some lane needs a cast.
      */
     SeriesSummary summary(SeriesKey series, Run run) {
-        SeriesSummary.Column[] byLane = run.summary();
-        if (byLane == null) {
+        SeriesSummary.Column[] byPlace = run.summary();
+        if (byPlace == null) {
             return null;
         }
         SeriesSummary.Column[] columns = new SeriesSummary.Column[lanesOf.length];
-        for (int field = 0; field < columns.length; field++) {
-            for (int source = 0; source < lanesOf[field].length; source++) {
-                SeriesSummary.Column column = byLane[lanesOf[field][source]];
-                if (column != null && source > 0) {
+        for (int place = 0; place < byPlace.length; place++) {
+            int lane = run.feed().lane(place);
+            for (int field : fieldsOf[lane]) {
+                if (lanesOf[field][0] != lane) {
                     return null;
                 }
-                columns[field] = column == null ? columns[field] : column;
+                columns[field] = byPlace[place];
             }
         }
         return new SeriesSummary(series, run.minTime(), run.maxTime(), run.rows(), columns);
@@ -165,17 +184,13 @@ final class ScanLanes {
         long[] times = run.times(ascending);
         int[] picked = ranges.isEmpty() ? null : ranges.rows(run, times.length);
         times = picked(times, picked);
-        SeriesColumns.Column[] columns = new SeriesColumns.Column[lanesOf.length];
-        for (int field = 0; field < columns.length && times.length > 0; field++) {
-            long[] bits =
-                    lanesOf[field].length == 0
-                            ? null
-                            : picked(run.values(lanesOf[field][0]), picked);
-            columns[field] =
-                    bits == null
-                            ? SeriesColumns.Column.MISSING
-                            : new SeriesColumns.Column(
-                                    lanes[lanesOf[field][0]].type(), bits, null, null);
+        SeriesColumns.Column[] columns = allMissing.clone();
+        for (int place = 0; place < run.width() && times.length > 0; place++) {
+            int lane = run.feed().lane(place);
+            for (int field : fieldsOf[lane]) {
+                long[] bits = picked(run.values(lane), picked);
+                columns[field] = new SeriesColumns.Column(lanes[lane].type(), bits, null, null);
+            }
         }
         return new SeriesColumns(series, times, columns);
     }

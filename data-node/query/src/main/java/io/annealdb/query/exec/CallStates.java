@@ -1,0 +1,104 @@
+package io.annealdb.query.exec;
+
+import io.annealdb.query.partial.PartialAggregate;
+import io.annealdb.query.partial.PickedRow;
+import io.annealdb.query.partial.PortablePartial;
+import io.annealdb.query.plan.CallSpec.Aggregate;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The states of the calls of an aggregation. Each is made when it is first needed, and counted
+ * again only after a change: there may be thousands, of which a series fills a few.
+ */
+final class CallStates {
+    private final Aggregation what;
+    private final PickedRow beside;
+    private final PartialAggregate[] states; // by call; null until it is needed
+    private final List<PartialAggregate> made = new ArrayList<>();
+
+    /** By call: what its values took when they were counted; complemented while it is changed. */
+    private final long[] valueBytes;
+
+    private long valueBytesInAll;
+    private final int[] changed; // calls
+    private int changedCount;
+    private long slotBytes; // 0 until it is known
+
+    /**
+     * @param beside reads the columns wanted at the points that selectors pick
+     */
+    CallStates(Aggregation what, PickedRow beside) {
+        this.what = what;
+        this.beside = beside;
+        this.states = new PartialAggregate[what.calls().size()];
+        this.valueBytes = new long[states.length];
+        this.changed = new int[states.length];
+    }
+
+    /** How many calls there are. */
+    int size() {
+        return states.length;
+    }
+
+    /** Whether a call has a state, or may get one: not without a field. */
+    boolean hasField(int call) {
+        return states[call] != null || what.calls().get(call).argument().field();
+    }
+
+    /** False if a call cannot have had a value. */
+    boolean isMade(int call) {
+        return states[call] != null;
+    }
+
+    /** Those that may have had a value, in any order. */
+    List<PartialAggregate> made() {
+        return made;
+    }
+
+    /** To be read; only of a call that has a field. */
+    PartialAggregate get(int call) {
+        if (states[call] == null) {
+            Aggregate spec = what.calls().get(call);
+            states[call] =
+                    PartialAggregate.of(
+                            spec, beside, what.times().ascending(), what.showsPointTime());
+            made.add(states[call]);
+        }
+        return states[call];
+    }
+
+    PortablePartial portable(int call) {
+        return (PortablePartial) get(call);
+    }
+
+    /** The same, to be changed before {@link #valueBytes} is called again. */
+    PartialAggregate changing(int call) {
+        if (valueBytes[call] >= 0) {
+            valueBytes[call] = ~valueBytes[call];
+            changed[changedCount++] = call;
+        }
+        return get(call);
+    }
+
+    /** What all take for the values that they keep, about. */
+    long valueBytes() {
+        while (changedCount > 0) {
+            int call = changed[--changedCount];
+            long bytes = states[call].valueBytes();
+            valueBytesInAll += bytes - ~valueBytes[call];
+            valueBytes[call] = bytes;
+        }
+        return valueBytesInAll;
+    }
+
+    /** What a dense bucket takes in the arrays of all states; only if these are portable. */
+    long slotBytes() {
+        if (slotBytes == 0) {
+            for (int call = 0; call < states.length; call++) {
+                slotBytes += portable(call).slotBytes();
+            }
+        }
+        return slotBytes;
+    }
+}

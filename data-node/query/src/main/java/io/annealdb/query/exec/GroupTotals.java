@@ -39,10 +39,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private static final int GROUP = 1;
     private static final int GROUP_WITH_HEADS = 2;
 
+    private static final long WAITING_BYTES_MAX = 4 << 20;
+
     private final Aggregation what;
     private final PickedRow beside;
     private final boolean takesSummaries;
     private final boolean portable;
+    private final boolean roundsByOrder;
     private final boolean needsOneRow; // of a series
     private final boolean closed;
     private final boolean ascending;
@@ -57,6 +60,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private GroupText text;
     private SeriesKey series; // whose rows came last, and its group
     private int ofSeries;
+    private boolean noticeWaits; // for the end of that series
     private long rows;
 
     /** Of all groups that have rows. */
@@ -81,6 +85,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.beside = beside;
         this.takesSummaries = what.takesSummaries();
         this.portable = what.portable();
+        this.roundsByOrder = what.roundsByOrder();
         this.needsOneRow = what.edge() != Edge.NONE;
         this.closed = wanted != null;
         this.ascending = ascending;
@@ -132,7 +137,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (taken) {
             rows += needsOneRow ? 1 : run.rows();
         }
-        noticeFilled(group);
+        noticeFilled(group, false);
         return taken;
     }
 
@@ -150,7 +155,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
             int group = group(counted.series());
             groups().add(group, counted);
             rows += needsOneRow ? 1 : counted.size();
-            noticeFilled(group);
+            noticeFilled(group, false);
         }
     }
 
@@ -184,11 +189,24 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * field would spill all. The merge that follows a scan counts them, since an answer takes room
      * for them.
      */
-    private void noticeFilled(int group) {
-        long bytes = groups().heapBytes();
-        if (held.isDue(bytes)) {
-            notice(bytes - (portable ? groups().unfilledBytes(group) : 0));
+    private void noticeFilled(int group, boolean seriesEnded) {
+        long all = groups().heapBytes();
+        if (!held.isDue(all)) {
+            return;
         }
+        long bytes = all - (portable ? groups().unfilledBytes(group) : 0);
+        noticeWaits = roundsByOrder && !seriesEnded && mayWait(bytes - held.notified());
+        if (!noticeWaits) {
+            notice(bytes);
+        }
+    }
+
+    /**
+     * Whether so much may go uncounted until the series ends. Written down in two parts, its sum of
+     * floats would have other last digits.
+     */
+    private boolean mayWait(long bytes) {
+        return bytes <= Math.min(WAITING_BYTES_MAX, holding.spill().bytesInMemory() / 2);
     }
 
     private void notice() {
@@ -239,6 +257,10 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     private int group(SeriesKey of) {
         if (of != series) {
+            if (noticeWaits) {
+                noticeWaits = false;
+                noticeFilled(ofSeries, true);
+            }
             series = of;
             ofSeries = known.find(of);
             if (ofSeries < 0) {

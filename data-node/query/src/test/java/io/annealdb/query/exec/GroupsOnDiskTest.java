@@ -132,6 +132,36 @@ class GroupsOnDiskTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void theSumOfASeriesHasTheSameDigitsThroughTheDisk() {
+        ColumnRef field = new ColumnRef("f", FieldType.FLOAT, false);
+        Aggregation what =
+                new Aggregation(
+                        List.of("a"),
+                        List.of(new Aggregate("sum", field, 0, List.of(), 0)),
+                        new ReadTimes(0, 999, new TimeBuckets(20, 0, ZoneOffset.UTC), true, 0));
+        Random random = new Random(1);
+        GroupTotals memory = new GroupTotals(what, Holding.UNBOUNDED);
+        try (QueryMemory.Room room =
+                new QueryMemory(1 << 20, 1 << 20, new SpillFolder(folder, 0)).enter()) {
+            GroupTotals onDisk = new GroupTotals(what, Holding.of(room::take, room::spill));
+            for (int series = 0; series < 1_000; series++) {
+                SeriesKey key = SeriesKey.ofCanonical("m,a=" + series);
+                for (long from = 0; from < 990; from += 110) {
+                    long[] bits =
+                            random.doubles(110).mapToLong(Double::doubleToRawLongBits).toArray();
+                    Column[] columns = {new Column(FieldType.FLOAT, bits, null, null)};
+                    long[] times = LongStream.range(from, from + 110).toArray();
+                    memory.take(new SeriesColumns(key, times, columns));
+                    onDisk.take(new SeriesColumns(key, times, columns));
+                }
+            }
+
+            assertThat(onDisk.heapBytes()).isLessThan(memory.heapBytes() / 4);
+            assertThat(read(onDisk, what)).isEqualTo(read(memory, what));
+        }
+    }
+
     /** Long lists go to disk as they grow, beside short ones and groups that are written whole. */
     @Test
     void percentilesOfLongListsAreThoseOfSortedValues() {

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Where the state of a call keeps a bucket: its cell. Buckets are named by their slots in {@link
@@ -15,7 +16,7 @@ final class Cells {
     static final int NONE = -1;
 
     /** Values are sparse if there are at least so many calls, and so many more for each value. */
-    static final int SPARSE_CALLS_MIN = 32;
+    private static final int SPARSE_CALLS_MIN = 32;
 
     private static final int SPARSE_SHARE = 4;
 
@@ -100,6 +101,21 @@ final class Cells {
     /** The cell of that call. */
     int cell(int slot, int index) {
         return isDense(slot) ? slot : (int) entries[slot - denseSlots][index];
+    }
+
+    /** The calls that have a cell for one of some buckets. */
+    BitSet calls(int[] slots) {
+        BitSet found = new BitSet(calls);
+        for (int slot : slots) {
+            if (isDense(slot)) {
+                found.set(0, calls);
+                return found;
+            }
+            for (int index = 0; index < count(slot); index++) {
+                found.set(call(slot, index));
+            }
+        }
+        return found;
     }
 
     /** {@link #NONE} if the call has none for that bucket. */

@@ -9,7 +9,9 @@ import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.CallSpec.Aggregate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -148,6 +150,22 @@ final class GroupResults {
     /** Those of all calls in a group side by side; only of portable states, and without strings. */
     GroupRows rows(int group) {
         return new GroupRows(what, buckets, cells, states, buckets.inOrder(group));
+    }
+
+    /** The fields of the calls that may have results in a group; empty unless these are few. */
+    Optional<List<String>> fewFields(int group) {
+        if (cells.areAllDense()) {
+            return Optional.empty();
+        }
+        BitSet calls = cells.calls(buckets.of(group));
+        if (!Cells.areFew(calls.cardinality(), states.size())) {
+            return Optional.empty();
+        }
+        List<String> fields = new ArrayList<>();
+        for (int call = calls.nextSetBit(0); call >= 0; call = calls.nextSetBit(call + 1)) {
+            fields.add(what.calls().get(call).argument().name());
+        }
+        return Optional.of(fields);
     }
 
     /** When the one point of a group came that a call has picked over the whole range. */

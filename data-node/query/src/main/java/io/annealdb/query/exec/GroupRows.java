@@ -60,33 +60,14 @@ public final class GroupRows {
     }
 
     /**
-     * Whether rows of so many calls may be made at once: they take no more than the group does, or
-     * little.
+     * Whether its rows may be made at once: they take no more than the group does, or little.
      *
      * @param shown as in {@link #byRow}
      */
-    public boolean fitOneRun(int width, long[] shown) {
-        long values = (long) width * (shown == null ? slots.length : shown.length);
+    public boolean fitOneRun(long[] shown) {
+        long values = (long) states.size() * (shown == null ? slots.length : shown.length);
         return values <= VALUES_MAX
                 || values <= 4 * Arrays.stream(slots).mapToLong(cells::count).sum();
-    }
-
-    /** The calls that have a result, ascending. */
-    public int[] calls() {
-        BitSet found = new BitSet();
-        for (int slot : slots) {
-            for (int i = 0; i < cells.count(slot); i++) {
-                if (hasResult(slot, i)) {
-                    found.set(cells.call(slot, i));
-                }
-            }
-        }
-        int[] calls = new int[found.cardinality()];
-        for (int i = 0, call = -1; i < calls.length; i++) {
-            call = found.nextSetBit(call + 1);
-            calls[i] = call;
-        }
-        return calls;
     }
 
     /**
@@ -100,13 +81,17 @@ public final class GroupRows {
         long[] times = shown == null ? times() : shown;
         long[] bits = new long[times.length * width];
         boolean[] present = new boolean[bits.length];
-        int[] some = cells.areAllDense() ? null : calls();
-        for (int index = 0; index < (some == null ? width : some.length); index++) {
-            int call = some == null ? index : some[index];
+        BitSet calls = cells.areAllDense() ? null : cells.calls(slots);
+        for (int call = 0; call < width; call++) {
+            if (calls != null && !calls.get(call)) {
+                continue;
+            }
             PortablePartial state = states.portable(call);
             boolean any = false;
             for (int i = 0, row = 0; i < slots.length; i++, row++) {
-                row = rowOf(slots[i], shown, row);
+                while (shown != null && shown[row] != buckets.start(slots[i])) {
+                    row++;
+                }
                 int cell = cells.find(slots[i], call);
                 if (cell != Cells.NONE && state.any(cell)) {
                     bits[row * width + call] = state.bits(cell);
@@ -123,43 +108,21 @@ public final class GroupRows {
         return new StoredRun(0, series, columns, times, bits, present, null);
     }
 
-    /** The first row from one on that is of a bucket. */
-    private int rowOf(int slot, long[] shown, int from) {
-        int row = from;
-        while (shown != null && shown[row] != buckets.start(slot)) {
-            row++;
-        }
-        return row;
-    }
-
-    /**
-     * With a column for each of some calls.
-     *
-     * @param shown as in {@link #byRow}; then each of the calls must have a result
-     */
-    public SeriesColumns byColumn(SeriesKey series, int[] calls, long[] shown) {
-        long[] times = shown == null ? times() : shown;
-        Column[] columns = new Column[calls.length];
-        for (int column = 0; column < columns.length; column++) {
-            int call = calls[column];
+    /** The same with a column for each call, and a row for each bucket that has a result. */
+    SeriesColumns byColumn(SeriesKey series) {
+        Column[] columns = new Column[states.size()];
+        for (int call = 0; call < columns.length; call++) {
             PortablePartial state = states.portable(call);
-            long[] bits = new long[times.length];
-            boolean[] present = new boolean[times.length];
-            for (int i = 0, row = 0; i < slots.length; i++, row++) {
-                row = rowOf(slots[i], shown, row);
-                int cell = cells.find(slots[i], call);
+            long[] bits = new long[slots.length];
+            boolean[] present = new boolean[slots.length];
+            for (int row = 0; row < slots.length; row++) {
+                int cell = cells.find(slots[row], call);
                 present[row] = cell != Cells.NONE && state.any(cell);
                 bits[row] = present[row] ? state.bits(cell) : 0;
             }
-            boolean zeros = shown != null && what.calls().get(call).counts();
-            columns[column] =
-                    new Column(
-                            what.calls().get(call).resultType(),
-                            bits,
-                            zeros ? null : present,
-                            null);
+            columns[call] = new Column(what.calls().get(call).resultType(), bits, present, null);
         }
-        return new SeriesColumns(series, times, columns);
+        return new SeriesColumns(series, times(), columns);
     }
 
     private long[] times() {

@@ -406,13 +406,24 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** As {@link GroupResults#rows}; empty for a group with too many buckets for memory. */
     public Optional<GroupRows> rows(GroupKey group) {
+        return inMemory(group).map(all -> all.states().results().rows(all.group()));
+    }
+
+    /** As {@link GroupResults#fewFields}. */
+    public Optional<List<String>> fewFields(GroupKey group) {
+        return inMemory(group).flatMap(all -> all.states().results().fewFields(all.group()));
+    }
+
+    /** All buckets of a group; empty if they are too many for memory. */
+    private Optional<Stretch> inMemory(GroupKey group) {
         HeldGroups holder = read().holderOf(group);
         int number = holder.numbers().find(group);
-        if (number >= 0 && !holder.pieces(number).isEmpty()) {
-            return Optional.empty();
+        if (number < 0) {
+            return Optional.of(holder.inMemory(holder.size())); // a number without buckets
         }
-        Stretch all = holder.inMemory(number < 0 ? holder.size() : number); // that has no bucket
-        return Optional.of(all.states().results().rows(all.group()));
+        return holder.pieces(number).isEmpty()
+                ? Optional.of(holder.inMemory(number))
+                : Optional.empty();
     }
 
     /** Whether each call has a result in the only group. */

@@ -33,7 +33,6 @@ final class SeriesResults implements RowSink {
     private final boolean takesSummaries;
     private final ColumnReader reader;
     private final RunCutter cutter;
-    private final int[] allCalls; // of the aggregation
     private final Holding holding;
     private final Transformations.Grouping grouping;
     private final Consumer<SeriesColumns> results;
@@ -53,8 +52,6 @@ final class SeriesResults implements RowSink {
         this.takesSummaries = aggregation != null && aggregation.takesSummaries();
         this.reader = what.reader();
         this.cutter = new RunCutter(what.times(), true);
-        this.allCalls = new int[aggregation == null ? 0 : aggregation.calls().size()];
-        Arrays.setAll(allCalls, call -> call);
         this.holding = holding;
         ReadTimes times = what.times();
         this.grouping =
@@ -135,7 +132,7 @@ final class SeriesResults implements RowSink {
     /** Hands on what is left. */
     void end() {
         if (series != null && aggregation != null) {
-            give(states.results().rows(group).byColumn(series, allCalls, null));
+            give(states.results().rows(group).byColumn(series));
         }
         series = null;
     }

@@ -43,8 +43,8 @@ final class CallSelect extends SelectRun {
     private final boolean within;
     private final List<String> tags; // that groups are told apart by, sorted
     private final Supplier<Optional<NumericSelect>> numeric;
-    private final Supplier<Optional<WrittenTotals>> written =
-            Suppliers.memoize(this::writtenTotals);
+    private final GroupOutputs outputs; // null where each group has all
+    private GroupOutputs.Subset narrow; // those of the last group; null if it has all
     private BoundSelect bound;
     private AggregateReads aggregates;
     private List<MeasurementRead> reads; // those of the aggregates
@@ -58,6 +58,7 @@ final class CallSelect extends SelectRun {
     private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
 
     /**
+     * @param outputs null where each group has all
      * @param shards in which the reads are, those of subqueries aside
      * @param within whether it is a subquery: then groups are in order of their tags also where
      *     time descends
@@ -66,12 +67,14 @@ final class CallSelect extends SelectRun {
     CallSelect(
             BoundSelect bound,
             List<MeasurementRead> reads,
+            GroupOutputs outputs,
             OpenShards shards,
             boolean within,
             QueryContext context,
             Runnable release) {
         super(bound, context, release);
         this.bound = bound;
+        this.outputs = outputs;
         this.shards = shards;
         this.asked = new ShardTotals(shards);
         this.within = within;
@@ -371,25 +374,27 @@ final class CallSelect extends SelectRun {
 
     @Override
     protected Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup) {
-        if (totals != null && written.get().isPresent()) {
-            Optional<Iterator<Object[]>> plain =
-                    totals.rows(group).flatMap(rows -> written.get().get().rows(group, rows));
-            if (plain.isPresent()) {
-                return plain.get();
-            }
-        }
         boolean hasValues = stored != null && (union == null || union.isInFirst());
         GroupValues.Rows rows = hasValues ? stored.rows(group, ofGroup) : GroupValues.Rows.NONE;
+        boolean ofTotals = stored == null && totals != null && shorterTotals.isEmpty();
+        narrow = ofTotals && outputs != null ? outputs.of(group, totals) : null;
+        BoundSelect shown = narrow == null ? bound : narrow.bound();
+        Optional<NumericSelect> inColumns = narrow == null ? numeric.get() : narrow.numeric();
         CallMerge calls =
                 new CallMerge(
-                        bound, new CallResults(bound, results(group, ofGroup), rows, ofGroup));
+                        shown, new CallResults(shown, results(group, ofGroup), rows, ofGroup));
         Iterator<Object[]> answer =
-                numeric.get().isPresent()
-                        ? new ComputedRows(numeric.get().get(), group, calls)
-                        : new AggregateRows(bound, calls);
+                inColumns.isPresent()
+                        ? new ComputedRows(inColumns.get(), group, calls)
+                        : new AggregateRows(shown, calls);
         return bound.select().into() && bound.select().reach() > 0
                 ? withoutLookback(answer)
                 : answer;
+    }
+
+    @Override
+    protected List<String> header() {
+        return narrow == null ? super.header() : narrow.header();
     }
 
     /**
@@ -407,26 +412,22 @@ final class CallSelect extends SelectRun {
 
     @Override
     public Optional<Iterator<SeriesBlock>> blocks() {
-        if (reads.isEmpty() || bound.select().into()) {
+        if (reads.isEmpty() || outputs != null) {
             return Optional.empty();
         }
-        if (begun() || !showsPlainTotals()) {
+        Aggregation what = whatIsAsked();
+        boolean possible =
+                !begun()
+                        && Iterables.all(reads, MeasurementRead::rereadable)
+                        && what.portable()
+                        && TotalBlocks.canShow(bound, what);
+        if (!possible) {
             return numeric.get().map(any -> computedBlocks());
         }
         PeekingIterator<GroupKey> groups = groups();
-        return totals == null
-                ? Optional.empty()
-                : Optional.of(new TotalBlocks(bound, totals, groups, blockBuilder(), context));
-    }
-
-    private boolean showsPlainTotals() {
-        return Iterables.all(reads, MeasurementRead::rereadable)
-                && PlainTotals.fits(bound, whatIsAsked());
-    }
-
-    private Optional<WrittenTotals> writtenTotals() {
-        return bound.select().into() && showsPlainTotals()
-                ? Optional.of(new WrittenTotals(bound))
-                : Optional.empty();
+        if (totals == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new TotalBlocks(bound, totals, groups, blockBuilder(), context));
     }
 }

@@ -12,7 +12,7 @@ import io.annealdb.query.rows.Runs;
 import java.util.NoSuchElementException;
 
 /** The rows of one run that has a column for each of the answer. For one thread. */
-class RunRows implements StoredRows {
+final class RunRows implements StoredRows {
     private final SeriesColumns run;
     private final StoredColumns shown;
     private StoredRun byRow; // null until it is needed

@@ -163,16 +163,17 @@ record SelectPlan(
             boolean together =
                     target == Target.ONE_THAT_IS_READ || checked.limits().maxSelectSeries() > 0;
             List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part, copies);
+            GroupOutputs outputs = GroupOutputs.of(part);
             if (parts.size() == 1 && narrow.isEmpty()) {
-                return run(own, part.reads(), within, checked, release);
+                return run(own, part.reads(), outputs, within, checked, release);
             }
             if (narrow.isEmpty()) {
-                runs.add(part.reads(), run(own, part.reads(), within, checked, () -> {}));
+                runs.add(part.reads(), run(own, part.reads(), outputs, within, checked, () -> {}));
             }
             List<String> header = own.header();
             for (FieldParts.Part some : narrow) {
                 BoundSelect fewer = some.bound().groupedAlsoBy(around);
-                SelectResult run = run(fewer, some.reads(), within, checked, () -> {});
+                SelectResult run = run(fewer, some.reads(), outputs, within, checked, () -> {});
                 // A null is no field of a point: rows that are written do without.
                 boolean written = own.select().into();
                 runs.add(
@@ -193,6 +194,7 @@ record SelectPlan(
     private SelectResult run(
             BoundSelect bound,
             List<MeasurementRead> reads,
+            GroupOutputs outputs,
             boolean within,
             QueryContext context,
             Runnable release) {
@@ -203,6 +205,6 @@ record SelectPlan(
         }
         return bound.calls().isEmpty()
                 ? new StoredSelect(bound, reads, shards, within, context, release)
-                : new CallSelect(bound, reads, shards, within, context, release);
+                : new CallSelect(bound, reads, outputs, shards, within, context, release);
     }
 }

@@ -72,6 +72,11 @@ abstract class SelectRun implements SelectResult {
      */
     protected abstract Iterator<Object[]> rows(GroupKey group, QueryContext ofGroup);
 
+    /** The names of the columns of the {@link #rows} that were given last. */
+    protected List<String> header() {
+        return columns;
+    }
+
     /** Whether series are counted or sliced, also those that have no rows to show. */
     protected final boolean limitsSeries() {
         return seriesLimits.any();
@@ -142,7 +147,7 @@ abstract class SelectRun implements SelectResult {
                         new ResultSeries(
                                 key.measurement(),
                                 key.tagMap(),
-                                rows instanceof WrittenTotals.Rows some ? some.header() : columns,
+                                header(),
                                 asked.pointTags(),
                                 true,
                                 asked.select().buckets().zone(),

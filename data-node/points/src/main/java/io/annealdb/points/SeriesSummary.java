@@ -5,11 +5,12 @@ package io.annealdb.points;
  *
  * @param minTime of the first row, ns
  * @param maxTime of the last row, ns
- * @param columns in the order in which the fields were asked for; null for one without any value
- *     here, every row has a value in the others
+ * @param fields those that have values here, by their offsets among the fields that were asked for;
+ *     every row has a value in each of them
+ * @param columns one for each of these
  */
 public record SeriesSummary(
-        SeriesKey series, long minTime, long maxTime, int rows, Column[] columns) {
+        SeriesKey series, long minTime, long maxTime, int rows, int[] fields, Column[] columns) {
     /**
      * Bits as in {@link Rows}; of strings nothing but the type is known.
      *

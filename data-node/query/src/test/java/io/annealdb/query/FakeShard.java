@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A shard in memory. Runs are kept short, so that queries meet their seams. */
 final class FakeShard implements ShardSource, ShardContent {
@@ -455,20 +456,27 @@ final class FakeShard implements ShardSource, ShardContent {
 
     /** Null where a column has values in some rows alone: no block is like that. */
     private static SeriesSummary summary(SeriesColumns run) {
-        SeriesSummary.Column[] columns = new SeriesSummary.Column[run.columns().length];
+        int[] fields =
+                IntStream.range(0, run.columns().length)
+                        .filter(field -> run.columns()[field].type() != null)
+                        .toArray();
+        SeriesSummary.Column[] columns = new SeriesSummary.Column[fields.length];
         long first = run.times()[0];
         long last = run.times()[run.size() - 1];
         for (int i = 0; i < columns.length; i++) {
-            Column column = run.columns()[i];
-            if (column.type() != null) {
-                if (column.present() != null) {
-                    return null;
-                }
-                columns[i] = summary(column, first <= last);
+            Column column = run.columns()[fields[i]];
+            if (column.present() != null) {
+                return null;
             }
+            columns[i] = summary(column, first <= last);
         }
         return new SeriesSummary(
-                run.series(), Math.min(first, last), Math.max(first, last), run.size(), columns);
+                run.series(),
+                Math.min(first, last),
+                Math.max(first, last),
+                run.size(),
+                fields,
+                columns);
     }
 
     private static SeriesSummary.Column summary(Column column, boolean ascending) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,29 @@ class OptionalFieldsTest {
         fixture.shard.compactFully();
         ShardReads.assertHoldsValues(fixture.shard, fixture.model);
         assertSameInEachOrder();
+    }
+
+    /** A merge leaves the lanes alone that a series does not feed; they hold the series before. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void seriesWithFewOfManyFieldsAgreeWithTheModel(long seed) throws IOException {
+        open(seed, 30);
+        List<String> all = IntStream.range(0, 40).mapToObj(field -> "f" + field).toList();
+        for (int file = 0; file < 3; file++) {
+            Rows.Builder rows = Rows.builder();
+            for (int row = 0; row < 300; row++) {
+                int host = row % 20;
+                Map<String, FieldValue> fields = new TreeMap<>();
+                fields.put(all.get(20 + host), value(host % 3));
+                if (random.nextBoolean()) {
+                    fields.put(all.get(random.nextInt(20)), value(random.nextInt(2)));
+                }
+                rows.add(series(host), random.nextInt(60), fixture.rows.nextStamp(), fields);
+            }
+            fixture.store(rows.build());
+            ShardReads.assertHolds(fixture.shard, fixture.model, all);
+            fixture.shard.flush();
+        }
     }
 
     private void delete(Delete delete) throws IOException {

@@ -1,10 +1,10 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.query.plan.ColumnRef;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -46,6 +46,7 @@ public final class ColumnReader {
     private final int[] places; // in the scan, one a column wanted; -1 for none
     private final Column[] allMissing;
     private final UnaryOperator<SeriesColumns> projection;
+    private int[][] madeOf; // null until a summary is read
 
     /**
      * @param readable whether the measurement may have values in the type wanted. What has none is
@@ -97,26 +98,18 @@ public final class ColumnReader {
         this(wanted, column -> true);
     }
 
-    /** The column that one of those wanted is made of. */
-    SeriesSummary.Column column(SeriesSummary run, int number) {
-        return run.columns()[places[number]];
-    }
-
-    /**
-     * Lists which of the first columns wanted have values.
-     *
-     * @param numbers is given them; it has room for all that are looked at
-     * @return how many there are
-     */
-    int filled(SeriesSummary run, int[] numbers) {
-        SeriesSummary.Column[] columns = run.columns();
-        int count = 0;
-        for (int number = 0; number < numbers.length; number++) {
-            if (columns[places[number]] != null) {
-                numbers[count++] = number;
+    /** The columns wanted that are made of a field of the scan, ascending; not to be changed. */
+    int[] madeOf(int field) {
+        if (madeOf == null) {
+            int[][] all = new int[scanned.size()][0];
+            for (int number = 0; number < places.length; number++) {
+                if (places[number] >= 0) {
+                    all[places[number]] = Ints.concat(all[places[number]], new int[] {number});
+                }
             }
+            madeOf = all;
         }
-        return count;
+        return madeOf[field];
     }
 
     public SeriesColumns read(SeriesColumns run) {

@@ -138,7 +138,7 @@ final class GroupMerge implements Iterator<HeldGroups> {
         }
 
         private HeldGroups read(ByteReader in) {
-            HeldGroups groups = new HeldGroups(what, beside);
+            HeldGroups groups = block.withoutGroups();
             while (in.remaining() > 0) {
                 int next = groups.numbers().of(new GroupKey(what.tags(), in.readBlock()));
                 store.read(in, groups, next);

@@ -36,7 +36,6 @@ final class GroupStates {
     private final int[] reached;
 
     private long reachedInAll;
-    private int[] filled; // the calls that have values in a summary; null until one comes
 
     /**
      * @param beside reads the columns wanted at the points that selectors pick
@@ -130,12 +129,13 @@ final class GroupStates {
         return Cells.areFew(filledCalls, calls);
     }
 
-    static boolean isSparse(SeriesSummary run, ColumnReader reader, int calls) {
-        int filledCalls = 0;
-        for (int call = 0; call < calls && Cells.areFew(filledCalls, calls); call++) {
-            filledCalls += reader.column(run, call) == null ? 0 : 1;
+    /** How many calls have values in a summary, at most. */
+    static int filledCalls(SeriesSummary run, ColumnReader reader) {
+        int count = 0;
+        for (int field : run.fields()) {
+            count += reader.madeOf(field).length;
         }
-        return Cells.areFew(filledCalls, calls);
+        return count;
     }
 
     /** Whether few calls have values in a bucket. */
@@ -209,22 +209,36 @@ final class GroupStates {
 
     /** Takes in a run of one bucket by what it comes to; false if its rows are needed. */
     boolean takes(int group, long start, SeriesSummary run, ColumnReader reader) {
-        filled = filled == null ? new int[states.size()] : filled;
-        int count = reader.filled(run, filled);
-        expect(count);
+        if (cells.areAllDense()) {
+            expect(filledCalls(run, reader));
+        }
         int slot = buckets.slot(group, start);
-        boolean ownTime = what.showsPointTime();
-        for (int i = 0; i < count; i++) {
-            int call = filled[i];
-            SeriesSummary.Column column = reader.column(run, call);
-            if (column.type() != what.calls().get(call).argument().type()
-                    || !states.get(call).accepts(cells.of(slot, call), run, column, ownTime)) {
-                return false;
+        if (!accepts(slot, run, reader)) {
+            return false;
+        }
+        for (int i = 0; i < run.fields().length; i++) {
+            for (int call : reader.madeOf(run.fields()[i])) {
+                if (call < states.size()) {
+                    grown(call).add(cells.find(slot, call), run, run.columns()[i]);
+                }
             }
         }
-        for (int i = 0; i < count; i++) {
-            int call = filled[i];
-            grown(call).add(cells.find(slot, call), run, reader.column(run, call));
+        return true;
+    }
+
+    private boolean accepts(int slot, SeriesSummary run, ColumnReader reader) {
+        boolean ownTime = what.showsPointTime();
+        for (int i = 0; i < run.fields().length; i++) {
+            SeriesSummary.Column column = run.columns()[i];
+            for (int call : reader.madeOf(run.fields()[i])) {
+                if (call >= states.size()) {
+                    break; // a column beside the calls
+                }
+                if (column.type() != what.calls().get(call).argument().type()
+                        || !states.get(call).accepts(cells.of(slot, call), run, column, ownTime)) {
+                    return false;
+                }
+            }
         }
         return true;
     }

@@ -47,19 +47,23 @@ final class HeldGroups {
     private long pieceCount;
 
     HeldGroups(Aggregation what, PickedRow beside) {
-        this(what, beside, new GroupNumbers());
+        this(
+                what,
+                beside,
+                new GroupNumbers(),
+                what.times().interval() > 0
+                        && !what.tags().isEmpty()
+                        && !beside.ofSubquery()
+                        && what.hasIndependentSlots());
     }
 
-    private HeldGroups(Aggregation what, PickedRow beside, GroupNumbers numbers) {
+    private HeldGroups(
+            Aggregation what, PickedRow beside, GroupNumbers numbers, boolean allowsOwn) {
         this.what = what;
         this.beside = beside;
         this.numbers = numbers;
         this.shared = new GroupStates(what, beside);
-        this.allowsOwn =
-                what.times().interval() > 0
-                        && !what.tags().isEmpty()
-                        && !beside.ofSubquery()
-                        && what.hasIndependentSlots();
+        this.allowsOwn = allowsOwn;
     }
 
     GroupNumbers numbers() {
@@ -101,7 +105,8 @@ final class HeldGroups {
         }
         int expected = expectedBuckets(run.rows());
         boolean sparse =
-                getsOwn(group, expected) && GroupStates.isSparse(run, reader, what.calls().size());
+                getsOwn(group, expected)
+                        && Cells.areFew(GroupStates.filledCalls(run, reader), what.calls().size());
         Stretch to = beginChange(group, sparse ? 0 : expected);
         boolean taken = to.states.takes(to.group, start, run, reader);
         endChange(group);
@@ -263,6 +268,11 @@ final class HeldGroups {
 
     /** The same groups, of which no row has come in. */
     HeldGroups withoutRows() {
-        return new HeldGroups(what, beside, numbers);
+        return new HeldGroups(what, beside, numbers, allowsOwn);
+    }
+
+    /** For other groups of the same statement, without another look at each call. */
+    HeldGroups withoutGroups() {
+        return new HeldGroups(what, beside, new GroupNumbers(), allowsOwn);
     }
 }

@@ -90,6 +90,7 @@ class SummariesTest {
                 run.times()[0],
                 run.times()[last],
                 run.size(),
+                new int[] {0},
                 new SeriesSummary.Column[] {column});
     }
 }

@@ -77,8 +77,8 @@ final class InterleavedRuns {
             rowStamps = new int[targets.length];
         }
         Arrays.fill(rowStamps, 0, out.size - first, MergedRows.ABSENT);
-        for (int lane = 0; lane < out.lanes.length; lane++) {
-            Arrays.fill(out.stampOf[lane], first, out.size, MergedRows.ABSENT);
+        for (int i = 0; i < out.fedCount(); i++) {
+            Arrays.fill(out.stampOf[out.fedLane(i)], first, out.size, MergedRows.ABSENT);
         }
         for (int i = 0; i < runs.size(); i++) {
             scatter(runs.get(i), ends[i] - runs.get(i).at, first, withStamps);

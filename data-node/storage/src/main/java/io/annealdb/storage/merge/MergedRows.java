@@ -3,6 +3,7 @@ package io.annealdb.storage.merge;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A piece of a merge: rows in order, strictly by time, and for each lane the value that won there,
@@ -28,12 +29,18 @@ public final class MergedRows {
     long[][] bits = new long[0][];
     int[][] stampOf = new int[0][];
     int[] present = new int[0];
+    private final FedLanes fed = new FedLanes();
     final StampTable stamps = new StampTable(64);
     private byte[][] texts = new byte[16][];
     private int textCount;
     long textBytes;
 
-    void start(Shape.Column[] newLanes) {
+    /**
+     * @param feeding all runs of the series, if only the lanes that these feed are to be kept up:
+     *     then {@link #stampOf} says nothing of other lanes. Null for all lanes
+     */
+    void start(Shape.Column[] newLanes, List<Run> feeding) {
+        fed.start(newLanes.length, feeding);
         rowsMax = Math.min(ROWS_MAX, 1 + VALUES_MAX / Math.max(1, newLanes.length));
         // Arrays are kept from series to series, unless they would be both long and many.
         if (times.length > rowsMax
@@ -91,6 +98,16 @@ public final class MergedRows {
         return lanes;
     }
 
+    /** How many lanes may have values in this series. */
+    public int fedCount() {
+        return fed.count();
+    }
+
+    /** One of these; they ascend. */
+    public int fedLane(int index) {
+        return fed.lane(index);
+    }
+
     public int size() {
         return size;
     }
@@ -109,7 +126,7 @@ public final class MergedRows {
     }
 
     public boolean has(int lane, int row) {
-        return stampOf[lane][row] != ABSENT;
+        return present[lane] > 0 && stampOf[lane][row] != ABSENT;
     }
 
     /** Takes a value out, as if it had never been there. */

@@ -105,8 +105,7 @@ public final class SeriesMerge {
         order();
         nextPending = 0;
         active.clear();
-
-        out.start(lanes);
+        out.start(lanes, withStamps ? null : pending);
     }
 
     /** A series has few runs, which mostly come in order: there is nothing to sort then. */
@@ -308,7 +307,8 @@ public final class SeriesMerge {
             stampNumbers = new int[count];
             run.enterStamps(count, out.stamps, stampNumbers);
         }
-        for (int lane = 0, place = 0; lane < out.lanes.length; lane++) {
+        for (int i = 0, place = 0; i < out.fedCount(); i++) {
+            int lane = out.fedLane(i);
             if (place < run.feed.size() && run.feed.lane(place) == lane) {
                 copyLane(run, place++, count, stampNumbers);
             } else {
@@ -372,8 +372,8 @@ public final class SeriesMerge {
         out.reserve(1);
         int row = out.size;
         long time = ascending ? key : ~key;
-        for (int lane = 0; lane < out.lanes.length; lane++) {
-            out.stampOf[lane][row] = -1;
+        for (int i = 0; i < out.fedCount(); i++) {
+            out.stampOf[out.fedLane(i)][row] = -1;
         }
         boolean any = false;
         boolean byStamps = withStamps || mayConflict(key);
@@ -388,7 +388,8 @@ public final class SeriesMerge {
             }
         }
         if (any) {
-            for (int lane = 0; lane < out.lanes.length; lane++) {
+            for (int i = 0; i < out.fedCount(); i++) {
+                int lane = out.fedLane(i);
                 if (out.stampOf[lane][row] >= 0) {
                     out.present[lane]++;
                 }

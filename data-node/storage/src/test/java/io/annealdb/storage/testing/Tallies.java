@@ -70,23 +70,21 @@ public final class Tallies implements RowSink {
 
     @Override
     public boolean takes(SeriesSummary run) {
-        for (int field = 0; summariesToo && field < run.columns().length; field++) {
-            SeriesSummary.Column column = run.columns()[field];
-            if (column != null) {
-                add(
-                        run.series(),
-                        field,
-                        tally(
-                                column.type(),
-                                run.rows(),
-                                column.sum(),
-                                column.min(),
-                                column.max(),
-                                run.minTime(),
-                                column.first(),
-                                run.maxTime(),
-                                column.last()));
-            }
+        for (int i = 0; summariesToo && i < run.columns().length; i++) {
+            SeriesSummary.Column column = run.columns()[i];
+            add(
+                    run.series(),
+                    run.fields()[i],
+                    tally(
+                            column.type(),
+                            run.rows(),
+                            column.sum(),
+                            column.min(),
+                            column.max(),
+                            run.minTime(),
+                            column.first(),
+                            run.maxTime(),
+                            column.last()));
         }
         return summariesToo;
     }

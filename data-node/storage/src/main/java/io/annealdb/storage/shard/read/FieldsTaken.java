@@ -30,8 +30,8 @@ final class FieldsTaken implements RowSink {
         if (!sink.takes(summary)) {
             return false;
         }
-        for (int field = 0; field < taken.length; field++) {
-            taken[field] |= summary.columns()[field] != null;
+        for (int field : summary.fields()) {
+            taken[field] = true;
         }
         return true;
     }

@@ -102,24 +102,23 @@ final class ScanLanes {
     }
 
     /**
-     * What a run comes to, field by field; null if that is not known, or some lane needs a cast.
+     * What a run comes to, field by field; null if that is not known, or some lane needs a cast or
+     * has two fields.
      */
     SeriesSummary summary(SeriesKey series, Run run) {
         SeriesSummary.Column[] byPlace = run.summary();
         if (byPlace == null) {
             return null;
         }
-        SeriesSummary.Column[] columns = new SeriesSummary.Column[lanesOf.length];
-        for (int place = 0; place < byPlace.length; place++) {
+        int[] fields = new int[byPlace.length];
+        for (int place = 0; place < fields.length; place++) {
             int lane = run.feed().lane(place);
-            for (int field : fieldsOf[lane]) {
-                if (lanesOf[field][0] != lane) {
-                    return null;
-                }
-                columns[field] = byPlace[place];
+            fields[place] = fieldsOf[lane][0];
+            if (fieldsOf[lane].length > 1 || lanesOf[fields[place]][0] != lane) {
+                return null;
             }
         }
-        return new SeriesSummary(series, run.minTime(), run.maxTime(), run.rows(), columns);
+        return new SeriesSummary(series, run.minTime(), run.maxTime(), run.rows(), fields, byPlace);
     }
 
     /**
@@ -215,9 +214,13 @@ final class ScanLanes {
     }
 
     SeriesColumns columns(SeriesKey series, MergedRows rows) {
-        SeriesColumns.Column[] columns = new SeriesColumns.Column[lanesOf.length];
-        for (int field = 0; field < columns.length; field++) {
-            columns[field] = column(rows, lanesOf[field]);
+        SeriesColumns.Column[] columns = allMissing.clone();
+        for (int i = 0; i < rows.fedCount(); i++) {
+            for (int field : fieldsOf[rows.fedLane(i)]) {
+                if (columns[field] == SeriesColumns.Column.MISSING) {
+                    columns[field] = column(rows, lanesOf[field]);
+                }
+            }
         }
         return new SeriesColumns(series, Arrays.copyOf(rows.times(), rows.size()), columns);
     }

@@ -118,8 +118,12 @@ public final class BlockCursor {
     }
 
     public Shape shape(int block) {
-        int number = (int) get(block, BlockTable.SHAPE);
+        int number = shapeNumber(block); // loads the shapes
         return shapes[number];
+    }
+
+    int shapeNumber(int block) {
+        return (int) get(block, BlockTable.SHAPE);
     }
 
     public int rows(int block) {

@@ -9,6 +9,7 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.TooNewException;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
+import io.annealdb.storage.merge.RareFields;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +74,7 @@ public final class BlockFile extends PinnedFile {
     private final Sections.Place[] sections;
     private final FileSummary summary;
     private final LazyIndex index;
-    private final LazyLifetimes lifetimes;
+    private final SeriesPruning pruning;
 
     /** The section as it is stored: decoded it would take many times as much, in each open file. */
     private final Sections.Packed measurements;
@@ -101,7 +102,7 @@ public final class BlockFile extends PinnedFile {
         this.summary = ends.summary();
         this.measurements = section(Sections.MEASUREMENTS);
         this.index = new LazyIndex(this);
-        this.lifetimes = new LazyLifetimes(this, index);
+        this.pruning = new SeriesPruning(this, index);
         try {
             index.open(numbering, whole);
             forEachShape((name, shape) -> {}); // a file whose section is malformed is not opened
@@ -333,11 +334,14 @@ public final class BlockFile extends PinnedFile {
      */
     public RoaringBitmap idsBetween(RoaringBitmap series, long from, long to) {
         RoaringBitmap held = RoaringBitmap.and(series, ids());
-        if (summary.minTime() < from || to < summary.maxTime()) {
-            lifetimes
-                    .forRead(held.getCardinality())
-                    .ifPresent(known -> known.keepBetween(held, from, to));
-        }
+        pruning.keepBetween(held, from, to);
+        return held;
+    }
+
+    /** Those of some series that may have a value of one of some fields here. */
+    public RoaringBitmap idsWith(RoaringBitmap series, RareFields fields) {
+        RoaringBitmap held = RoaringBitmap.and(series, ids());
+        pruning.keepWith(held, fields);
         return held;
     }
 
@@ -460,10 +464,10 @@ public final class BlockFile extends PinnedFile {
         return statistics;
     }
 
-    /** Takes its statistics, stamps, lifetimes and index pages out of the cache. */
+    /** Takes all that was read or built for it out of the cache. */
     public synchronized void forgetSections() {
         index.evict();
-        lifetimes.evict();
+        pruning.evict();
         if (statistics != null) {
             statistics.evict();
         }

@@ -27,6 +27,9 @@ public final class CachedSeries {
     long minTime = Long.MAX_VALUE;
     long maxTime = Long.MIN_VALUE;
 
+    /** The {@link #bitOf} each shape that its rows have. */
+    private long shapeBits;
+
     private long logName = SeriesNames.NONE;
 
     /** By how many ns at most a row came behind the newest before it; negative if by too many. */
@@ -65,13 +68,24 @@ public final class CachedSeries {
     }
 
     /** Counts in a row that is about to be entered. */
-    void add(long time) {
+    void add(long time, int shapeNumber) {
+        shapeBits |= bitOf(shapeNumber);
         if (time < maxTime && lateNs >= 0) {
             lateNs = maxTime - time < 0 ? -1 : Math.max(lateNs, maxTime - time);
         }
         minTime = Math.min(minTime, time);
         maxTime = Math.max(maxTime, time);
         rows++;
+    }
+
+    /** Several shapes share one. */
+    static long bitOf(int shapeNumber) {
+        return 1L << shapeNumber % Long.SIZE;
+    }
+
+    /** False if no row has one of the shapes with these bits. */
+    boolean mayHaveShape(long bits) {
+        return (shapeBits & bits) != 0;
     }
 
     /**

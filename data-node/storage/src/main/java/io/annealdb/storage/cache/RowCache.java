@@ -7,11 +7,11 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
+import io.annealdb.storage.merge.RareFields;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
-import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -38,7 +38,7 @@ public final class RowCache {
     private static final int LAST_CHUNK = (1 << 14) - 2;
 
     /** Of a series, without the bytes of its key. */
-    private static final int SERIES_BYTES = 128 + AppendOnlyTable.ELEMENT_BYTES;
+    private static final int SERIES_BYTES = 136 + AppendOnlyTable.ELEMENT_BYTES;
 
     /** What a series that is new to the shard adds to the backlog. */
     private static final int NEW_SERIES_BYTES = 176;
@@ -284,7 +284,7 @@ public final class RowCache {
         target[at + 2] |= stamp;
         used += layout.longs();
         savedBytes += (long) Long.BYTES * layout.savedLongs();
-        to.add(time);
+        to.add(time, layout.shapeNumber());
         to.setTail((long) chunk << CHUNK_BITS | at);
     }
 
@@ -350,16 +350,18 @@ public final class RowCache {
     public RoaringBitmap idsBetween(RoaringBitmap some, long from, long to) {
         RoaringBitmap held = RoaringBitmap.and(some, ids());
         if (minTime < from || to < maxTime) {
-            RoaringBitmap outside = new RoaringBitmap();
-            for (IntIterator each = held.getIntIterator(); each.hasNext(); ) {
-                CachedSeries one = byId.get(each.next());
-                if (one.maxTime() < from || to < one.minTime()) {
-                    outside.add(one.id());
-                }
-            }
-            held.andNot(outside);
+            held.andNot(byId.filter(held, one -> one.maxTime() < from || to < one.minTime()));
         }
         return held;
+    }
+
+    /** Those of some series that may have a value of one of some fields here. */
+    public RoaringBitmap idsWith(RoaringBitmap some, RareFields fields) {
+        RoaringBitmap held = RoaringBitmap.and(some, ids());
+        long bits = layouts.shapeBits(fields, held.getCardinality());
+        return bits == RowLayouts.ALL_SHAPES
+                ? held
+                : byId.filter(held, one -> one.mayHaveShape(bits));
     }
 
     /** As {@link #forEachSeries}, in the order of their keys. */

@@ -1,15 +1,22 @@
 package io.annealdb.storage.cache;
 
+import com.google.common.collect.Lists;
 import io.annealdb.points.Shape;
+import io.annealdb.storage.merge.RareFields;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The layouts of a cache's rows, by number. A shape has as its number that of its first layout. One
  * thread at a time adds; any may read those of the rows that it sees.
  */
 final class RowLayouts {
+    static final long ALL_SHAPES = -1;
+
     /** With its entry here, without its columns: rows with optional fields each have their own. */
     private static final int SHAPE_BYTES = 100;
 
@@ -51,6 +58,22 @@ final class RowLayouts {
 
     RowLayout get(int number) {
         return byNumber[number];
+    }
+
+    /**
+     * The {@link CachedSeries#bitOf} each shape with one of some fields; {@link #ALL_SHAPES} where
+     * it does not pay to look for them among so many series.
+     */
+    long shapeBits(RareFields fields, int series) {
+        RowLayout[] known = byNumber;
+        List<Shape> shapes =
+                Lists.transform(Arrays.asList(known), each -> each == null ? null : each.shape());
+        Optional<BitSet> found = fields.shapesAmong(shapes, series);
+        return found.isEmpty()
+                ? ALL_SHAPES
+                : found.get().stream()
+                        .mapToLong(number -> CachedSeries.bitOf(known[number].shapeNumber()))
+                        .reduce(0, (some, more) -> some | more);
     }
 
     long heapBytes() {

@@ -3,6 +3,9 @@ package io.annealdb.storage.cache;
 import io.annealdb.points.AppendOnlyTable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.function.Predicate;
+import org.roaringbitmap.IntIterator;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The series of a cache by their numbers. Those that are written together mostly have consecutive
@@ -34,6 +37,26 @@ final class SeriesById {
     CachedSeries get(int id) {
         CachedSeries[] page = pages.first(pageHash(id));
         return page == null ? null : (CachedSeries) ENTRIES.getAcquire(page, id & PAGE_SIZE - 1);
+    }
+
+    /**
+     * @param ids of series that it has
+     */
+    RoaringBitmap filter(RoaringBitmap ids, Predicate<CachedSeries> wanted) {
+        RoaringBitmap found = new RoaringBitmap();
+        CachedSeries[] page = null;
+        int pageNumber = -1;
+        for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
+            int id = each.next();
+            if (id >>> PAGE_BITS != pageNumber) {
+                pageNumber = id >>> PAGE_BITS;
+                page = pages.first(pageHash(id));
+            }
+            if (wanted.test((CachedSeries) ENTRIES.getAcquire(page, id & PAGE_SIZE - 1))) {
+                found.add(id);
+            }
+        }
+        return found;
     }
 
     long heapBytes() {

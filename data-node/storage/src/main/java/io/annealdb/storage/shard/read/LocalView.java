@@ -75,7 +75,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         this.index = index;
         this.subcellReader = subcellReader;
         this.types = types;
-        this.all = new SnapshotSeries(this.snapshot, index);
+        this.all = new SnapshotSeries(this.snapshot, index, types);
         byTime.add(all);
     }
 
@@ -111,7 +111,7 @@ public final class LocalView extends IndexedNames implements ShardView {
                 return known;
             }
         }
-        SnapshotSeries made = new SnapshotSeries(part, index);
+        SnapshotSeries made = new SnapshotSeries(part, index, types);
         byTime.add(made);
         return made;
     }
@@ -312,7 +312,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (!EdgeSearch.fits(scan) || within.isKnownToBeSmall(scan)) {
             return scan;
         }
-        RoaringBitmap series = within.select(scan.series());
+        RoaringBitmap series = within.withFields(within.select(scan.series()), scan);
         if (scan.progress().isPresent()) {
             new ShardProgress(scan, snapshot, index, this::fields).removeAnswered(series);
         }

@@ -1,13 +1,19 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.index.KeysInMemory;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.merge.RareFields;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -30,16 +36,25 @@ final class SnapshotSeries {
 
     private Snapshot snapshot; // replaced by equal ones that know undeleted series
     private final SeriesIndex index;
+    private final Function<String, Map<String, Set<FieldType>>> types;
     private volatile KeysInMemory newestKeys; // null until series are listed by them
     private volatile KeySources keySources; // null until it is needed
     private RoaringBitmap ids;
     private SeriesPredicate lastPredicate; // null before the first
+    private List<String> lastFields; // of the scan that they were pruned for; null for none
     private RoaringBitmap lastNumbers;
     private KeyedCandidates lastCandidates; // of these; null until asked for
     private long lastFrom;
     private long lastTo;
 
-    SnapshotSeries(Snapshot snapshot, SeriesIndex index) {
+    /**
+     * @param types the fields of a measurement in the shard
+     */
+    SnapshotSeries(
+            Snapshot snapshot,
+            SeriesIndex index,
+            Function<String, Map<String, Set<FieldType>>> types) {
+        this.types = types;
         this.snapshot = snapshot;
         this.index = index;
     }
@@ -69,6 +84,18 @@ final class SnapshotSeries {
         return surviving(allTimes ? found : snapshot.idsBetween(found, from, to), from, to);
     }
 
+    /** Of many series, those that may have a value of a scan's fields. */
+    RoaringBitmap withFields(RoaringBitmap found, ShardView.Scan scan) {
+        if (found.getCardinality() < PRUNED_MIN) {
+            return found;
+        }
+        return scan.series()
+                .onlyMeasurement()
+                .flatMap(name -> RareFields.of(scan.fields(), types.apply(name)))
+                .map(fields -> snapshot.idsWith(found, fields))
+                .orElse(found);
+    }
+
     /** Those that match and have a visible row in a range of time; among many, others too. */
     RoaringBitmap around(SeriesPredicate predicate, long from, long to) {
         RoaringBitmap found = select(predicate);
@@ -96,13 +123,10 @@ final class SnapshotSeries {
         return series / SERIES_PER_DELETE >= snapshot.kept().size();
     }
 
-    /**
-     * Those that a scan reads; not to be changed. Those of the last call stay: whoever asks for a
-     * cost reads these series next.
-     */
+    /** Those that a scan of any fields reads; not to be changed. Those of the last call stay. */
     RoaringBitmap numbers(SeriesPredicate predicate, long from, long to) {
-        if (!isLast(predicate, from, to)) {
-            remember(predicate, from, to, pruned(select(predicate), from, to));
+        if (!isLast(predicate, null, from, to)) {
+            remember(predicate, null, from, to, pruned(select(predicate), from, to));
         }
         return lastNumbers;
     }
@@ -113,15 +137,31 @@ final class SnapshotSeries {
 
     /** Whether the scan's series were just selected, and are too few to be pruned. */
     boolean isKnownToBeSmall(ShardView.Scan scan) {
-        return isLast(scan.series(), scan.minTime(), scan.maxTime())
-                && lastNumbers.getCardinality() < PRUNED_MIN;
+        return isLast(scan) && lastNumbers.getCardinality() < PRUNED_MIN;
     }
 
-    private boolean isLast(SeriesPredicate predicate, long from, long to) {
-        return predicate == lastPredicate && from == lastFrom && to == lastTo;
+    private boolean isLast(ShardView.Scan scan) {
+        return isLast(scan.series(), scan.fields(), scan.minTime(), scan.maxTime());
     }
 
-    private void remember(SeriesPredicate predicate, long from, long to, RoaringBitmap found) {
+    private boolean isLast(SeriesPredicate predicate, List<String> fields, long from, long to) {
+        return predicate == lastPredicate
+                && from == lastFrom
+                && to == lastTo
+                && (lastFields == null || lastFields.equals(fields));
+    }
+
+    private void remember(ShardView.Scan scan, RoaringBitmap found) {
+        remember(scan.series(), scan.fields(), scan.minTime(), scan.maxTime(), found);
+    }
+
+    private void remember(
+            SeriesPredicate predicate,
+            List<String> fields,
+            long from,
+            long to,
+            RoaringBitmap found) {
+        lastFields = fields;
         lastNumbers = readable(found);
         lastCandidates = null;
         lastPredicate = predicate;
@@ -140,11 +180,18 @@ final class SnapshotSeries {
      */
     RoaringBitmap unanswered(ShardView.Scan scan, ShardProgress progress) {
         if (!hasAnswers(progress)) {
-            return numbers(scan.series(), scan.minTime(), scan.maxTime());
+            if (!isLast(scan)) {
+                remember(scan, pruned(select(scan.series()), scan));
+            }
+            return lastNumbers;
         }
         RoaringBitmap found = select(scan.series());
         progress.removeAnswered(found);
-        return readable(pruned(found, scan.minTime(), scan.maxTime()));
+        return readable(pruned(found, scan));
+    }
+
+    private RoaringBitmap pruned(RoaringBitmap found, ShardView.Scan scan) {
+        return pruned(withFields(found, scan), scan.minTime(), scan.maxTime());
     }
 
     private RoaringBitmap readable(RoaringBitmap found) {
@@ -233,6 +280,7 @@ final class SnapshotSeries {
         if (found.getCardinality() > Math.min(max, LISTED_MIN)) {
             keepHeld(found);
         }
+        found = withFields(found, scan);
         if (found.getCardinality() <= (long) PRUNED_FACTOR * max) {
             found = pruned(found, scan.minTime(), scan.maxTime());
         }
@@ -240,7 +288,7 @@ final class SnapshotSeries {
             return Optional.empty();
         }
         if (!hasAnswers(progress)) {
-            remember(scan.series(), scan.minTime(), scan.maxTime(), found);
+            remember(scan, found);
         }
         return Optional.of(found);
     }

@@ -6,6 +6,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
+import io.annealdb.storage.merge.RareFields;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,6 +216,18 @@ public record Snapshot(
         // The newest first: they are the smallest, and leave only series that have ended.
         for (ShardFile file : Lists.reverse(within.files)) {
             found.or(file.file().idsBetween(RoaringBitmap.andNot(series, found), from, to));
+        }
+        return found;
+    }
+
+    /** Those of some series that may have a value of one of some fields. */
+    public RoaringBitmap idsWith(RoaringBitmap series, RareFields fields) {
+        RoaringBitmap found = new RoaringBitmap();
+        for (Part part : caches()) {
+            found.or(part.cache().idsWith(series, fields));
+        }
+        for (ShardFile file : files) {
+            found.or(file.file().idsWith(series, fields));
         }
         return found;
     }

@@ -1,0 +1,67 @@
+package io.annealdb.storage.block;
+
+import io.annealdb.storage.merge.RareFields;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Optional;
+import org.roaringbitmap.RoaringBitmap;
+
+/** Leaves out the series of a file that a read has no use for, where that pays. For any thread. */
+final class SeriesPruning {
+    /** A scan passes over one series in the time in which so many get their lifetimes. */
+    private static final int BUILD_RATIO = 8;
+
+    /** The same for the union of their bitmaps, at worst. */
+    private static final int UNION_RATIO = 512;
+
+    /** The same for blocks whose shapes are entered. */
+    private static final int BLOCKS_RATIO = 16;
+
+    private final BlockFile file;
+    private final LazyIndex index;
+    private final LazySection<SeriesLifetimes> lifetimes;
+    private final LazySection<SeriesByShape> byShape;
+
+    SeriesPruning(BlockFile file, LazyIndex index) {
+        this.file = file;
+        this.index = index;
+        this.lifetimes =
+                new LazySection<>(
+                        () -> file.seriesCount() / BUILD_RATIO,
+                        () -> new SeriesLifetimes(file, index.series()),
+                        SeriesLifetimes::heapBytes);
+        this.byShape =
+                new LazySection<>(
+                        () -> file.seriesCount() / BUILD_RATIO + file.blockCount() / BLOCKS_RATIO,
+                        () -> new SeriesByShape(file, index.shapes().length),
+                        SeriesByShape::heapBytes);
+    }
+
+    /** Removes series of the file without a row in a range of time, both ends included. */
+    void keepBetween(RoaringBitmap series, long from, long to) {
+        boolean cut = file.summary().minTime() < from || to < file.summary().maxTime();
+        int count = series.getCardinality();
+        if (cut && count > 0 && count >= file.seriesCount() / UNION_RATIO) {
+            lifetimes.forRead(count).ifPresent(known -> known.keepBetween(series, from, to));
+        }
+    }
+
+    /** Removes series of the file that have none of some fields there. */
+    void keepWith(RoaringBitmap series, RareFields fields) {
+        int count = series.getCardinality();
+        Optional<BitSet> shapes = fields.shapesAmong(Arrays.asList(index.shapes()), count);
+        if (shapes.isEmpty()) {
+            return;
+        }
+        if (shapes.get().isEmpty()) {
+            series.clear();
+        } else {
+            byShape.forRead(count).ifPresent(known -> known.keepOf(series, shapes.get()));
+        }
+    }
+
+    void evict() {
+        lifetimes.evict();
+        byShape.evict();
+    }
+}

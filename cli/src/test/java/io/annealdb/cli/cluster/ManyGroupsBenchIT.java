@@ -34,7 +34,7 @@ class ManyGroupsBenchIT {
     private static final int STEPS_AN_HOUR = 240;
 
     private static final int AGENTS = 300;
-    private static final int SPARSE_SERIES = 20_000;
+    private static final int SPARSE_SERIES = 200_000;
 
     /** Twenty of Telegraf's, with about as many fields and series as each has on a host. */
     private static final List<Plugin> PLUGINS =
@@ -124,6 +124,7 @@ class ManyGroupsBenchIT {
             write(cluster, 10 * SPARSE_SERIES, ManyGroupsBenchIT::tenOfAllMetrics);
             measure(cluster, "SELECT * INTO out..copy%d FROM metrics GROUP BY *"::formatted);
             measure(cluster, "SELECT mean(*) INTO out..mean%d FROM metrics GROUP BY *"::formatted);
+            measure(cluster, "SELECT mean(metric_%d) FROM metrics GROUP BY *"::formatted);
         }
     }
 

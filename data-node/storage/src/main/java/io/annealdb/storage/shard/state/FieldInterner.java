@@ -1,9 +1,9 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import io.annealdb.points.FieldType;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,9 +20,11 @@ public final class FieldInterner {
     }
 
     /**
-     * @param sorted not to be changed from here on
+     * In the same order, and hashed: each write looks up all its fields under the shard's lock.
+     *
+     * @param sorted its sets are not to be changed from here on
      */
     Map<String, Set<FieldType>> fields(Map<String, Set<FieldType>> sorted) {
-        return fields.intern(Collections.unmodifiableMap(sorted));
+        return fields.intern(ImmutableMap.copyOf(sorted));
     }
 }

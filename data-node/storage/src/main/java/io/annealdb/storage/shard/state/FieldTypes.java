@@ -25,6 +25,8 @@ import java.util.function.Function;
  * DELETE, but not DROP MEASUREMENT. Guarded by the shard's lock.
  */
 public final class FieldTypes {
+    private static final long LOOKUPS_A_FIELD = 16;
+
     private final FieldInterner interner;
 
     /** The sets of types never change. */
@@ -32,6 +34,9 @@ public final class FieldTypes {
 
     /** Measurements whose fields are in a map of their own; those of the others are interned. */
     private Set<String> changed = new HashSet<>();
+
+    /** Until these are interned, which makes lookups cheap; so many pay for copying them. */
+    private long lookupsToInterning;
 
     /** When each measurement was dropped last: what was written before has no say any more. */
     private final Map<String, Stamp> dropped = new HashMap<>();
@@ -161,8 +166,10 @@ public final class FieldTypes {
             if (types == null || !types.contains(column.type())) {
                 fields = changing(measurement);
                 fields.put(column.name(), with(types, column.type()));
+                lookupsToInterning = Math.max(lookupsToInterning, LOOKUPS_A_FIELD * fields.size());
             }
         }
+        lookupsToInterning -= columns.size();
     }
 
     /** Shared at once: where each series is a measurement, as Graphite's are, most are alike. */
@@ -214,6 +221,9 @@ public final class FieldTypes {
             if (!isDropped(of.name(rows, row), last)) {
                 add(of.name(rows, row), rows.shape(row).columns());
             }
+        }
+        if (lookupsToInterning < 0 && !changed.isEmpty()) {
+            intern();
         }
     }
 

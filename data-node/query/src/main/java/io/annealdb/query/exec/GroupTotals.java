@@ -7,8 +7,6 @@ import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
-import io.annealdb.points.codec.ByteReader;
-import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.HeldBytes;
 import io.annealdb.query.Holding;
@@ -20,7 +18,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -33,12 +30,6 @@ import java.util.stream.IntStream;
  * answer.
  */
 public final class GroupTotals implements RowSink, AutoCloseable {
-    /** What comes next in a part that is sent; the heads are those of {@link BucketCodec}. */
-    private static final int END = 0;
-
-    private static final int GROUP = 1;
-    private static final int GROUP_WITH_HEADS = 2;
-
     private static final long WAITING_BYTES_MAX = 4 << 20;
 
     private final Aggregation what;
@@ -453,55 +444,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return all.size() == 0 ? OptionalLong.empty() : all.shared().results().pickedTime(0, call);
     }
 
-    /**
-     * In parts, each with some of the groups and made when it is asked for; at least one.
-     *
-     * @param partBytes a part ends after the group, or the stretch of one, with which it is so long
-     */
+    /** As {@link TotalsParts}. */
     public Iterator<byte[]> encode(int partBytes) {
-        ReadGroups all = read();
-        ReadGroups.Numbers numbers = all.numbers();
-        return new Iterator<>() {
-            private boolean begun;
-            private GroupKey key;
-            private Iterator<Stretch> rest = Collections.emptyIterator(); // of that group
-
-            @Override
-            public boolean hasNext() {
-                return !begun || rest.hasNext() || numbers.hasNext();
-            }
-
-            @Override
-            public byte[] next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException("no more groups");
-                }
-                holding.accept(0);
-                ByteWriter out = new ByteWriter(1 << 12);
-                if (what.rowsMax() > 0) {
-                    out.writeUnsigned(begun ? 0 : rows);
-                }
-                begun = true;
-                while (hasNext() && out.size() < partBytes) {
-                    if (!rest.hasNext()) {
-                        int group = numbers.next();
-                        key = all.groups().numbers().key(group);
-                        rest = all.groups().stretches(group).iterator();
-                    }
-                    write(key, rest.next(), out);
-                }
-                out.writeByte(END);
-                return out.toBytes();
-            }
-        };
-    }
-
-    private static void write(GroupKey key, Stretch stretch, ByteWriter out) {
-        int[] slots = stretch.states().slots(stretch.group());
-        boolean heads = BucketCodec.needHeads(stretch.states(), slots);
-        out.writeByte(heads ? GROUP_WITH_HEADS : GROUP);
-        key.write(out);
-        BucketCodec.send(stretch.states(), slots, heads, out);
+        return new TotalsParts(what, read(), rows, partBytes, holding);
     }
 
     /**
@@ -510,18 +455,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * @throws MalformedException if these are no totals of that aggregation
      */
     public static GroupTotals decode(Aggregation what, byte[] bytes) {
-        ByteReader in = new ByteReader(bytes, 0, bytes.length);
         GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
-        totals.rows = what.rowsMax() > 0 ? in.readUnsigned() : 0;
-        ByteWriter text = new ByteWriter(64);
-        for (int mark = in.readByte(); mark != END; mark = in.readByte()) {
-            if (mark != GROUP && mark != GROUP_WITH_HEADS) {
-                throw new MalformedException("a group of totals with the mark " + mark);
-            }
-            GroupKey key = GroupKey.read(in, what.tags(), text);
-            totals.groups().read(totals.groups().numbers().of(key), mark == GROUP_WITH_HEADS, in);
-        }
-        in.end();
+        totals.rows = TotalsParts.read(what, bytes, totals::groups);
         return totals;
     }
 }

@@ -21,6 +21,7 @@ import io.annealdb.proto.ShardTotals;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Allowance;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
 import io.annealdb.query.plan.CallSpec;
@@ -144,6 +145,20 @@ class PlannedTotalsTest {
             assertThat(came.byShard).isEqualTo(asked(served)).hasSize(3);
             peer.close();
         }
+    }
+
+    /** A subquery may read many rows, and have no result. */
+    @Test
+    void totalsWithoutAGroupBringTheNumberOfTheirRows() {
+        Question.Totals counting = new PointBudget(100).counting(QUESTION.totals());
+        Question.Planned question = new Question.Planned("m", counting, new Allowance());
+        GroupTotals none = GroupTotals.decode(counting.what(), new byte[] {42, 0});
+
+        ShardTotals sent =
+                PlannedMessages.encode(new Question.PlannedTotals(FIELDS, Optional.of(none)))
+                        .build();
+
+        assertThat(PlannedMessages.decode(question, sent).orElseThrow().rows()).isEqualTo(42);
     }
 
     @Test

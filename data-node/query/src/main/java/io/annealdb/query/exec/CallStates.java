@@ -12,6 +12,8 @@ import java.util.List;
  * again only after a change: there may be thousands, of which a series fills a few.
  */
 final class CallStates {
+    private static final long NEVER_COUNTED = Long.MIN_VALUE;
+
     private final Aggregation what;
     private final PickedRow beside;
     private final PartialAggregate[] states; // by call; null until it is needed
@@ -58,14 +60,18 @@ final class CallStates {
 
     /** To be read; only of a call that has a field. */
     PartialAggregate get(int call) {
-        if (states[call] == null) {
-            Aggregate spec = what.calls().get(call);
-            states[call] =
-                    PartialAggregate.of(
-                            spec, beside, what.times().ascending(), what.showsPointTime());
-            made.add(states[call]);
-        }
-        return states[call];
+        PartialAggregate state = states[call];
+        return state == null ? make(call) : state;
+    }
+
+    private PartialAggregate make(int call) {
+        Aggregate spec = what.calls().get(call);
+        PartialAggregate state =
+                PartialAggregate.of(spec, beside, what.times().ascending(), what.showsPointTime());
+        states[call] = state;
+        made.add(state);
+        valueBytes[call] = state.mayKeepValues() ? 0 : NEVER_COUNTED;
+        return state;
     }
 
     PortablePartial portable(int call) {
@@ -74,11 +80,12 @@ final class CallStates {
 
     /** The same, to be changed before {@link #valueBytes} is called again. */
     PartialAggregate changing(int call) {
+        PartialAggregate state = get(call);
         if (valueBytes[call] >= 0) {
             valueBytes[call] = ~valueBytes[call];
             changed[changedCount++] = call;
         }
-        return get(call);
+        return state;
     }
 
     /** What all take for the values that they keep, about. */

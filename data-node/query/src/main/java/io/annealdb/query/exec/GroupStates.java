@@ -92,15 +92,17 @@ final class GroupStates {
     /** The state of a call that is about to take values, with room for all its cells so far. */
     PartialAggregate grown(int call) {
         PartialAggregate state = states.changing(call);
-        int dense = cells.denseAmong(buckets.size());
-        if (!cells.areAllDense()) {
-            state.reserve(cells.needed(call));
-        } else if (reached[call] < dense) {
-            state.reserve(buckets.capacity());
+        if (reached[call] < buckets.size()) {
+            makeRoom(state, call);
         }
+        return state;
+    }
+
+    private void makeRoom(PartialAggregate state, int call) {
+        state.reserve(cells.areAllDense() ? buckets.capacity() : cells.needed(call));
+        int dense = cells.denseAmong(buckets.size());
         reachedInAll += dense - reached[call];
         reached[call] = dense;
-        return state;
     }
 
     /** Before buckets come in which so many calls have values. */
@@ -209,7 +211,7 @@ final class GroupStates {
 
     /** Takes in a run of one bucket by what it comes to; false if its rows are needed. */
     boolean takes(int group, long start, SeriesSummary run, ColumnReader reader) {
-        if (cells.areAllDense()) {
+        if (cells.areAllDense() && Cells.areFew(run.fields().length, states.size())) {
             expect(filledCalls(run, reader));
         }
         int slot = buckets.slot(group, start);

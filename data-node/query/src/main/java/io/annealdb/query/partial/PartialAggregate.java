@@ -68,7 +68,12 @@ public interface PartialAggregate {
         return 0;
     }
 
-    /** The same of points that must all be in memory for a result, also after they were written. */
+    /** False if that is always 0. */
+    default boolean mayKeepValues() {
+        return true;
+    }
+
+    /** What points take that must all be in memory for a result, also after they were written. */
     default long pickedBytes() {
         return 0;
     }

@@ -31,6 +31,11 @@ public abstract class PortablePartial implements PartialAggregate {
         return Result.of(givesFloats() ? (Object) Double.longBitsToDouble(bits) : (Object) bits);
     }
 
+    @Override
+    public boolean mayKeepValues() {
+        return false;
+    }
+
     /** When the point of a bucket came that was picked; meaningless where a value was computed. */
     public long time(int slot) {
         return 0;

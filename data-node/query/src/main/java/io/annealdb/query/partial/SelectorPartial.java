@@ -268,6 +268,11 @@ final class SelectorPartial extends PortablePartial {
     }
 
     @Override
+    public boolean mayKeepValues() {
+        return texts != null || series != null || !beside.columns().isEmpty();
+    }
+
+    @Override
     public long valueBytes() {
         return valueBytes;
     }

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Shows each run of a {@link SeriesCopy} as a series, without the columns in which it has no value:
@@ -26,34 +25,33 @@ final class CopiedRuns {
     /** By output: its column in a run. */
     private final int[] offsets;
 
-    /** By output, in the last run; null for one without values. */
-    private final FieldType[] types;
+    /** The outputs that have values in the run at hand; longer than needed. */
+    private final int[] filled;
 
-    // Of the outputs that have a type.
-    private int[] shownOffsets;
+    // Of those in the last run.
+    private int[] shownOutputs = {};
     private List<String> shownHeader;
     private StoredColumns shown; // null before the first run
 
     CopiedRuns(BoundSelect bound) {
         this.header = bound.header();
         this.offsets = Each.toInts(bound.outputs(), output -> ((RowExpr.Place) output).at());
-        this.types = new FieldType[offsets.length];
+        this.filled = new int[offsets.length];
     }
 
     ResultSeries of(SeriesColumns run) {
-        boolean changed = shown == null;
+        Column[] all = run.columns();
+        int count = 0;
         for (int output = 0; output < offsets.length; output++) {
-            FieldType type = run.columns()[offsets[output]].type();
-            if (types[output] != type) {
-                types[output] = type;
-                changed = true;
+            if (all[offsets[output]].type() != null) {
+                filled[count++] = output;
             }
         }
-        if (changed) {
-            narrow();
+        Column[] columns = new Column[count];
+        Arrays.setAll(columns, column -> all[offsets[filled[column]]]);
+        if (!areShown(columns)) {
+            narrow(columns);
         }
-        Column[] columns = new Column[shownOffsets.length];
-        Arrays.setAll(columns, column -> run.columns()[shownOffsets[column]]);
         SeriesKey series = run.series();
         RunRows rows = new RunRows(new SeriesColumns(series, run.times(), columns), shown);
         return new ResultSeries(series.measurement(), tagsOf(series), shownHeader, true, rows);
@@ -69,18 +67,32 @@ final class CopiedRuns {
         };
     }
 
-    private void narrow() {
-        int[] outputs = IntStream.range(0, types.length).filter(i -> types[i] != null).toArray();
+    /** Whether the last run had the same outputs, in the same types. */
+    private boolean areShown(Column[] columns) {
+        if (shown == null
+                || !Arrays.equals(
+                        filled, 0, columns.length, shownOutputs, 0, shownOutputs.length)) {
+            return false;
+        }
+        for (int column = 0; column < columns.length; column++) {
+            if (columns[column].type() != shown.types()[column]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void narrow(Column[] columns) {
+        shownOutputs = Arrays.copyOf(filled, columns.length);
         List<String> names = new ArrayList<>(header.subList(0, 1));
-        FieldType[] shownTypes = new FieldType[outputs.length];
-        shownOffsets = new int[outputs.length];
-        for (int column = 0; column < outputs.length; column++) {
-            names.add(header.get(1 + outputs[column]));
-            shownTypes[column] = types[outputs[column]];
-            shownOffsets[column] = offsets[outputs[column]];
+        FieldType[] types = new FieldType[columns.length];
+        int[] inOrder = new int[columns.length];
+        for (int column = 0; column < columns.length; column++) {
+            names.add(header.get(1 + shownOutputs[column]));
+            types[column] = columns[column].type();
+            inOrder[column] = column;
         }
         shownHeader = List.copyOf(names);
-        int[] inOrder = IntStream.range(0, outputs.length).toArray();
-        shown = new StoredColumns(new String[outputs.length], null, inOrder, shownTypes);
+        shown = new StoredColumns(new String[columns.length], null, inOrder, types);
     }
 }

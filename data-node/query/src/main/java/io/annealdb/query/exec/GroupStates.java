@@ -150,8 +150,8 @@ final class GroupStates {
         if (run.size() == 0) {
             return;
         }
-        if (cells.areAllDense() && isSparse(run, states.size())) {
-            expect(0);
+        if (maySkipCalls && cells.areAllDense() && isSparse(run, states.size())) {
+            cells.beginSparse(buckets.size());
         }
         cutter.cut(run.times(), buckets, group);
         int[] slots = cutter.hasShortSpans() ? cutter.slotsByRow() : null;

@@ -2,12 +2,20 @@ package io.annealdb.repair.hop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.Shape;
+import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SliceSet;
+import io.annealdb.points.digest.StampSums;
+import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.HopMonitor;
+import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.compare.Throttle;
+import io.annealdb.repair.message.Cell;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
@@ -16,6 +24,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StampExchangeTest {
@@ -121,6 +130,63 @@ class StampExchangeTest {
         assertThat(successor.visible()).isEqualTo(source.visible());
         assertThat(count(Question.Stamps.class)).isOne();
         assertThat(count(Question.Leaves.class)).isPositive();
+    }
+
+    /**
+     * Tries all cells of a source that has only what its successor is missing.
+     *
+     * @return whether the first that has values is settled
+     */
+    private boolean settles(SubcellSet subcells, long moreThere) throws IOException {
+        ModelReplica source = new ModelReplica();
+        for (int agent = 0; agent < AGENTS; agent++) {
+            write(source, agent, 5, 6, "a", "b");
+        }
+        ReplicaSnapshot own = source.snapshot();
+        List<Cell> cells =
+                IntStream.range(0, GridGeometry.BUCKETS)
+                        .filter(bucket -> source.snapshot().digest().cell(0, bucket).values() > 0)
+                        .mapToObj(bucket -> new Cell(0, bucket))
+                        .toList();
+        int first = cells.get(0).bucket();
+        SliceSet slices =
+                SliceSet.NONE.with(
+                        Iterables.indexOf(own.sliceSums(0, first), sum -> sum.values() > 0));
+        LocalSuccessor successor = LocalSuccessor.of(missing(4, 8));
+        successor.onQuestion = asked::add;
+        HopMeter meter =
+                new HopMeter(
+                        new Hop(new NodeId(1), new NodeId(2)),
+                        InstantSource.fixed(Instant.EPOCH),
+                        HopMonitor.SILENT);
+        StampExchange exchange = new StampExchange(own, new HopTalk(successor, meter), subcells, 1);
+
+        exchange.tryCells(
+                cells,
+                new SliceExchange.Narrowed(slices, own.seriesSums(0, first, slices)),
+                moreThere);
+
+        return exchange.take(cells.get(0)).isPresent();
+    }
+
+    @Test
+    void havingNothingOutsideTheSlicesSettlesNoNarrowedCell() throws IOException {
+        SubcellSet narrowed = new SubcellSet.Builder(8, CellSet.ALL).build();
+
+        assertThat(settles(SubcellSet.ALL, 100)).isTrue();
+        assertThat(settles(narrowed, 100)).isFalse();
+    }
+
+    @Test
+    void aQuestionCoversOnlyTheCellsThatTheSuccessorCanSum() throws IOException {
+        settles(SubcellSet.ALL, 100);
+        settles(SubcellSet.ALL, StampSums.Scope.VALUES_MAX / 9);
+
+        assertThat(asked)
+                .map(question -> Long.bitCount(((Question.Stamps) question).scope().buckets()))
+                .satisfiesExactly(
+                        all -> assertThat(all).isGreaterThan(20),
+                        some -> assertThat(some).isEqualTo(4));
     }
 
     /** Each has an outage, and some writes that were repeated, overwritten in part, or late. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Booleans;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -149,6 +150,32 @@ final class Cells {
         }
         for (int i = 0; i < count; i++) {
             mapped[i] = i > 0 && slots[i] == slots[i - 1] ? mapped[i - 1] : of(slots[i], call);
+        }
+        return mapped;
+    }
+
+    /**
+     * The same of rows of which only some have a value. The others make no cell, and are given that
+     * of a neighbour.
+     *
+     * @return null if no row has a value
+     */
+    int[] ofPresent(int[] slots, boolean[] present, int count, int call) {
+        int first = Booleans.indexOf(present, true);
+        if (first < 0 || first >= count) {
+            return null;
+        }
+        if (mapped.length < count) {
+            mapped = new int[count];
+        }
+        int slot = slots[first];
+        int cell = of(slot, call);
+        for (int row = 0; row < count; row++) {
+            if (present[row] && slots[row] != slot) {
+                slot = slots[row];
+                cell = of(slot, call);
+            }
+            mapped[row] = cell;
         }
         return mapped;
     }

@@ -83,7 +83,9 @@ final class GroupResults {
         FieldType type = spec.resultType();
         boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
         int[] slots = buckets.inOrder(group);
-        CallRun out = new CallRun(type, slots.length);
+        // Those of all calls are held at once, and must not take more than their states.
+        int cellsMax = cells.areAllDense() ? slots.length : cells.needed(call);
+        CallRun out = new CallRun(type, Math.min(slots.length, cellsMax));
         if (state instanceof PortablePartial numbers
                 && type != FieldType.STRING
                 && !hasColumnsBeside) {

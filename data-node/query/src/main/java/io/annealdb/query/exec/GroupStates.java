@@ -167,11 +167,22 @@ final class GroupStates {
      * @param slots by row; null where spans are long
      */
     private void add(int call, SeriesColumns run, RunCutter cutter, int[] slots) {
-        if (slots != null && (!readsLess(call) || areInRange(call, run.times()))) {
-            int[] byRow = cells.of(slots, run.size(), call);
-            grown(call).addRows(byRow, run, call);
-        } else {
+        boolean[] present = run.columns()[call].present();
+        boolean skipsRows = present != null && !cells.areAllDense();
+        if (slots == null && !skipsRows || readsLess(call) && !areInRange(call, run.times())) {
             addSpans(call, cutter, run);
+            return;
+        }
+        int[] byRow =
+                skipsRows
+                        ? cells.ofPresent(
+                                slots == null ? cutter.slotsByRow() : slots,
+                                present,
+                                run.size(),
+                                call)
+                        : cells.of(slots, run.size(), call);
+        if (byRow != null) {
+            grown(call).addRows(byRow, run, call);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,14 @@ class SparseTotalsTest {
         fields.forEach(
                 field -> {
                     long[] bits = random.longs(times.length, 0, 50).toArray();
-                    columns[field] = new Column(FieldType.INTEGER, bits, null, null);
+                    boolean[] present = null;
+                    if (times.length > 1 && random.nextBoolean()) {
+                        present = new boolean[times.length];
+                        for (int row = 0; row < present.length; row++) {
+                            present[row] = random.nextInt(3) == 0;
+                        }
+                    }
+                    columns[field] = new Column(FieldType.INTEGER, bits, present, null);
                 });
         SeriesKey key = SeriesKey.ofCanonical("m,few=" + series % 3 + ",many=" + series);
         return new SeriesColumns(key, times, columns);
@@ -134,6 +142,25 @@ class SparseTotalsTest {
 
         assertThat(sparse.heapBytes()).isLessThan(dense.heapBytes() / 10);
         assertThat(bytes(sparse).length).isLessThan(bytes(dense).length / 2);
+    }
+
+    @Test
+    void theResultsOfACallTakeNoRoomForTheBucketsOfOthers() {
+        Aggregation what = what("sum", "few", 1);
+        GroupTotals totals = new GroupTotals(what, Holding.UNBOUNDED);
+        long[] times = LongStream.range(0, 10).toArray();
+        Column[] columns = new Column[FIELDS];
+        Arrays.fill(columns, Column.MISSING);
+        for (int field = 0; field < times.length; field++) {
+            boolean[] present = new boolean[times.length];
+            present[field] = true;
+            columns[field] = new Column(FieldType.INTEGER, times, present, null);
+        }
+        totals.take(new SeriesColumns(SeriesKey.ofCanonical("m"), times, columns));
+
+        CallRun results = totals.points(totals.keys().next(), what.calls().get(7), false).get(0);
+
+        assertThat(results.times()).containsExactly(7);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.annealdb.query.show;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.ResultSeries;
 import java.time.Instant;
@@ -41,12 +43,13 @@ public final class MetadataTables {
     /** One table a database, also for one without shards. */
     public List<ResultSeries> shards() {
         List<ResultSeries> out = new ArrayList<>();
-        for (String database : metadata.databases()) {
+        List<String> databases = metadata.databases();
+        ListMultimap<String, MetadataCatalog.Group> groups =
+                Multimaps.index(metadata.groups(), MetadataCatalog.Group::database);
+        for (String database : databases) {
             List<Object[]> rows = new ArrayList<>();
-            for (MetadataCatalog.Group group : metadata.groups()) {
-                if (group.database().equals(database)) {
-                    group.shards().forEach(shard -> rows.add(row(group, shard)));
-                }
+            for (MetadataCatalog.Group group : groups.get(database)) {
+                group.shards().forEach(shard -> rows.add(row(group, shard)));
             }
             out.add(
                     ResultSeries.table(

@@ -17,11 +17,14 @@ import java.util.BitSet;
 import java.util.zip.CRC32C;
 
 /**
- * Reads blocks of one file for one thread. Where they are asked for one after another, as a scan of
- * many series does, some are fetched at once.
+ * Reads blocks of one file for one thread. Where they are asked for one after another or with small
+ * gaps, as a scan of many series does, some are fetched at once.
  */
 public final class BlockReader {
     private static final int FETCHED_MAX = 64 * 1024;
+
+    /** Reading over a gap of so many bytes costs less than another system call. */
+    private static final int GAP_BYTES = 4 * 1024;
 
     private final BlockFile file;
     private final BlockCursor index;
@@ -203,8 +206,10 @@ public final class BlockReader {
         if (offset < fetchedFrom || offset + length > fetchedTo) {
             long before = fetchedTo - fetchedFrom;
             // What was fetched mostly ends within a block.
-            boolean goesOn = offset >= fetchedFrom && offset - fetchedTo <= before;
-            long wanted = goesOn ? Math.min(4 * before, FETCHED_MAX) : 0;
+            long gap = offset - fetchedTo;
+            boolean goesOn =
+                    before > 0 && offset >= fetchedFrom && gap <= Math.max(before, GAP_BYTES);
+            long wanted = goesOn ? Math.min(4 * Math.max(before, gap), FETCHED_MAX) : 0;
             int size = (int) Math.max(length, Math.min(wanted, file.blocksEnd() - offset));
             if (fetchedFor == arrays.series() || fetched.length < size + PackedBits.SLACK_BYTES) {
                 fetched = new byte[size + PackedBits.SLACK_BYTES];

@@ -139,6 +139,30 @@ class BlockFileTest {
         assertThat(fixture.disk.contentOf(fixture.blockFiles().get(0))).isEqualTo(goldenBytes());
     }
 
+    @Test
+    void smallBlocksWithSmallGapsAreFetchedTogether() throws IOException {
+        Rows.Builder rows = Rows.builder();
+        for (int pod = 0; pod < 5_000; pod++) {
+            rows.add(
+                    SeriesKey.ofCanonical("cpu,pod=p" + pod),
+                    pod % 100,
+                    new Stamp(Stamp.hlcOf(1_000, 0), 1, 1),
+                    Map.of("count", new FieldValue.IntegerValue(pod)));
+        }
+        Fixture fixture = stored(rows.build());
+        String path = fixture.blockFiles().get(0);
+        BlockFile file = BlockFile.open(fixture.disk, path, silent(), SeriesKey::hashCode);
+        BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
+        reader.times(0);
+        long reads = fixture.disk.reads();
+
+        for (int block = 20; block < file.blockCount(); block += 20) {
+            assertThat(reader.times(block)[0]).isEqualTo(reader.index().minTime(block));
+        }
+
+        assertThat(fixture.disk.reads() - reads).isLessThan(20);
+    }
+
     static BlockFile.Observer silent() {
         return new BlockFile.Observer() {
             @Override

@@ -11,7 +11,7 @@ import io.annealdb.points.TimeRange;
  */
 public record GridGeometry(TimeRange range, HashKey key) {
     public static final int WINDOWS = 64;
-    static final int BUCKET_BITS = 6;
+    public static final int BUCKET_BITS = 6;
     public static final int BUCKETS = 1 << BUCKET_BITS;
 
     public int window(long time) {

@@ -27,8 +27,8 @@ public final class SubcellSet {
     /** Collects subcells; for one thread. */
     public static final class Builder {
         private final int bits;
-        private final CellSet cells;
         private final BitSet numbers = new BitSet();
+        private CellSet cells;
 
         /**
          * @param cells of these it has only the subcells that are added
@@ -42,6 +42,12 @@ public final class SubcellSet {
             numbers.set(window << bits | prefix);
         }
 
+        /** Takes in the cells of which another set with as many bits speaks. */
+        public void addAll(SubcellSet other) {
+            cells = cells.plus(other.cells);
+            numbers.or(other.numbers);
+        }
+
         public SubcellSet build() {
             return new SubcellSet(bits, cells, (BitSet) numbers.clone());
         }
@@ -49,6 +55,11 @@ public final class SubcellSet {
 
     public int bits() {
         return bits;
+    }
+
+    /** How many subcells it has of cells that are not whole. */
+    public int size() {
+        return numbers.cardinality();
     }
 
     /** Whether the set has all subcells of a cell. */
@@ -59,6 +70,13 @@ public final class SubcellSet {
     /** Whether it has that subcell, of a cell that is not whole. */
     public boolean contains(int window, int prefix) {
         return numbers.get(window << bits | prefix);
+    }
+
+    /** The prefixes of which it {@link #contains} a subcell in any window. */
+    public BitSet prefixes() {
+        BitSet prefixes = new BitSet(1 << bits);
+        numbers.stream().forEach(number -> prefixes.set(number & (1 << bits) - 1));
+        return prefixes;
     }
 
     /** Whether it has any subcell of a cell. */

@@ -63,6 +63,17 @@ public final class BlockCursor {
         return low;
     }
 
+    /** Selects as {@link #select}; whether one of the blocks reaches into that range of time. */
+    public boolean mayHaveRow(int place, long from, long to) {
+        select(place, from, to);
+        for (int block = first; block < end; block++) {
+            if (overlaps(block, from, to)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Keeps the blocks that may have the earliest row, or the latest. */
     public BlockCursor keepEdge(boolean earliest) {
         if (ordered && first < end) {

@@ -4,11 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.digest.CellDigest;
+import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
+import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardView;
@@ -65,7 +67,40 @@ final class CellReads {
                 assertStampsAddUp(view, window, bucket, some, total(slices, some));
                 assertThat(view.seriesCounts(window, bucket)).isEqualTo(counts(byCell.get(cell)));
             }
+            assertNarrowedCellsAddUp(view, cells, random);
         }
+    }
+
+    /** Cells of any windows, each with a random half of its subcells. */
+    private static void assertNarrowedCellsAddUp(ShardView view, List<Integer> all, Random random) {
+        SubcellSums sums = view.subcellSums(-1).orElse(null);
+        if (sums == null) {
+            return;
+        }
+        List<Integer> cells = all.subList(0, Math.min(CELLS_MAX, all.size()));
+        CellSet.Builder set = CellSet.builder();
+        cells.forEach(cell -> set.add(cell / GridGeometry.BUCKETS, cell % GridGeometry.BUCKETS));
+        SubcellSet.Builder some = new SubcellSet.Builder(sums.bits(), set.build());
+        Map<Integer, Long> expected = new TreeMap<>();
+        for (int cell : cells) {
+            int window = cell / GridGeometry.BUCKETS;
+            int first = SubcellSums.first(cell % GridGeometry.BUCKETS, sums.bits());
+            expected.put(cell, 0L);
+            for (int i = first; i < first + SubcellSums.first(1, sums.bits()); i++) {
+                if (random.nextBoolean()) {
+                    some.add(window, i);
+                    expected.merge(cell, sums.sum(window, i), Long::sum);
+                }
+            }
+        }
+        view.narrow(some.build());
+        expected.forEach(
+                (cell, version) -> {
+                    int window = cell / GridGeometry.BUCKETS;
+                    int bucket = cell % GridGeometry.BUCKETS;
+                    assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total().version())
+                            .isEqualTo(version);
+                });
     }
 
     private static void assertStampsAddUp(

@@ -50,12 +50,9 @@ final class CellMembers {
             GridGeometry geometry,
             SnapshotSubcells subcells,
             SubcellSet narrowed) {
+        SubcellMembers members = subcells.members(narrowed);
         return new CellMembers(
-                surviving,
-                geometry,
-                narrowed,
-                subcells::sortIntoBuckets,
-                window -> subcells.ofWindow(window, narrowed));
+                surviving, geometry, narrowed, members::sortIntoBuckets, members::ofWindow);
     }
 
     /** By the hashes of keys. */
@@ -104,7 +101,8 @@ final class CellMembers {
         if (!known || !narrow.slices.equals(slices)) {
             RoaringBitmap[] some = known ? narrow.buckets : ofSubcells.apply(window);
             RoaringBitmap series = RoaringBitmap.and(RoaringBitmap.or(some), surviving.ids());
-            narrow = new InTime(window, slices, inTime(series, window, slices), some);
+            RoaringBitmap inSlices = slices.isAll() ? series : inTime(series, window, slices);
+            narrow = new InTime(window, slices, inSlices, some);
         }
         return narrow;
     }

@@ -9,9 +9,7 @@ import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.points.digest.SubcellSums;
-import io.annealdb.storage.block.BlockFile;
 import io.annealdb.storage.block.FileSubcells;
-import io.annealdb.storage.block.SeriesFinder;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
@@ -21,7 +19,6 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -98,6 +95,11 @@ final class SnapshotSubcells {
 
     SubcellSums sums() {
         return sums;
+    }
+
+    /** The series of its buckets, and of some of its subcells. */
+    SubcellMembers members(SubcellSet some) {
+        return new SubcellMembers(snapshot, geometry, ofFiles, some);
     }
 
     /** About how many the files have of some series. */
@@ -186,64 +188,5 @@ final class SnapshotSubcells {
             times.addAll(cached);
         }
         return meets;
-    }
-
-    /** Adds each of some series to the bitmap of its bucket, if the snapshot has it. */
-    void sortIntoBuckets(RoaringBitmap series, RoaringBitmap[] buckets) {
-        RoaringBitmap left = series.clone();
-        int bits = sums.bits();
-        for (int file = 0; file < ofFiles.size(); file++) {
-            BlockFile blocks = snapshot.files().get(file).file();
-            SeriesFinder finder = blocks.finder();
-            for (IntIterator ids = RoaringBitmap.and(left, blocks.ids()).getIntIterator();
-                    ids.hasNext(); ) {
-                int id = ids.next();
-                buckets[SubcellSums.bucket(ofFiles.get(file).prefix(finder.place(id), bits), bits)]
-                        .add(id);
-            }
-            left.andNot(blocks.ids());
-        }
-        SubcellSummer summer = new SubcellSummer(geometry);
-        for (Snapshot.Part part : snapshot.caches()) {
-            for (IntIterator ids = left.getIntIterator(); ids.hasNext(); ) {
-                CachedSeries held = part.held(ids.next());
-                if (held != null) {
-                    buckets[GridGeometry.bucket(summer.hash(held.key()))].add(held.id());
-                }
-            }
-        }
-    }
-
-    /** The series of each bucket that may have something in those subcells of a window. */
-    RoaringBitmap[] ofWindow(int window, SubcellSet some) {
-        int bits = some.bits();
-        RoaringBitmap[] buckets = CellMembers.emptyBuckets();
-        for (int file = 0; file < ofFiles.size(); file++) {
-            FileSubcells subcells = ofFiles.get(file);
-            BlockFile blocks = snapshot.files().get(file).file();
-            if (!blocks.summary()
-                    .overlaps(geometry.windowStart(window), geometry.windowLast(window))) {
-                continue;
-            }
-            for (int place = 0; place < subcells.seriesCount(); place++) {
-                int prefix = subcells.prefix(place, bits);
-                if (some.contains(window, prefix)) {
-                    buckets[SubcellSums.bucket(prefix, bits)].add(blocks.idAt(place));
-                }
-            }
-        }
-        SubcellSummer summer = new SubcellSummer(geometry);
-        for (Snapshot.Part part : snapshot.caches()) {
-            part.cache()
-                    .forEachSeries(
-                            series -> {
-                                long hash = summer.hash(series.key()).high();
-                                int prefix = (int) (hash >>> Long.SIZE - bits);
-                                if (some.contains(window, prefix)) {
-                                    buckets[SubcellSums.bucket(prefix, bits)].add(series.id());
-                                }
-                            });
-        }
-        return buckets;
     }
 }

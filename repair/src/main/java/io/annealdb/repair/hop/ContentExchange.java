@@ -41,6 +41,10 @@ final class ContentExchange {
         long moreThere() {
             return theirs.values() - own.values();
         }
+
+        long valuesApart() {
+            return Math.abs(moreThere());
+        }
     }
 
     private final ReplicaSnapshot snapshot;
@@ -131,8 +135,12 @@ final class ContentExchange {
                 addMissing(each.cell);
             } else if (!addWrites(each, byStamp)) {
                 SliceExchange.Narrowed own = bySlice.narrow(each.cell, each.theirs.values());
+                List<Differing> left = shared(cells.subList(at, cells.size()));
                 byStamp.tryCells(
-                        sharedCells(cells.subList(at, cells.size())), own, each.moreThere());
+                        Each.map(left, Differing::cell),
+                        own,
+                        each.moreThere(),
+                        Each.sum(left, Differing::valuesApart) / left.size());
                 if (!addWrites(each, byStamp)) {
                     addSeries(each, own);
                 }
@@ -142,11 +150,8 @@ final class ContentExchange {
     }
 
     /** Those in which the successor has values too. */
-    private static List<Cell> sharedCells(List<Differing> cells) {
-        return cells.stream()
-                .filter(each -> each.theirs.values() > 0)
-                .map(Differing::cell)
-                .toList();
+    private static List<Differing> shared(List<Differing> cells) {
+        return Each.filter(cells, each -> each.theirs.values() > 0);
     }
 
     /** Whether the cell has been compared by stamp. */
@@ -222,18 +227,15 @@ final class ContentExchange {
 
     /** The subcells in which something differs that this node has. */
     private SubcellSet narrow(List<Differing> differing) throws IOException {
-        CellSet.Builder cells = CellSet.builder();
-        long valuesApart = 0;
+        List<SubcellExchange.Shared> cells = new ArrayList<>();
         long windows = 0;
         for (Differing each : differing) {
             windows |= 1L << each.cell.window();
             if (each.theirs.values() > 0) {
-                cells.add(each.cell.window(), each.cell.bucket());
-                valuesApart += Math.abs(each.moreThere());
+                cells.add(new SubcellExchange.Shared(each.cell, each.valuesApart()));
             }
         }
-        return new SubcellExchange(snapshot, talk, salt)
-                .narrow(cells.build(), windows, valuesApart);
+        return new SubcellExchange(snapshot, talk, salt).narrow(cells, windows);
     }
 
     private static long expected(Differing cell) {

@@ -37,6 +37,9 @@ final class SliceExchange {
      */
     private static final int SHORT_LIVED_SHARE = 8;
 
+    /** Not for more spans: scattered differences leave out so few slices by chance. */
+    private static final int SHORT_LIVED_SPANS_MAX = 2;
+
     /**
      * What a window takes to be worth narrowing.
      *
@@ -150,7 +153,9 @@ final class SliceExchange {
         }
         SliceSet wider = sumIn(occupied, values) < sumIn(differing, values) ? occupied : differing;
         long all = sumIn(SliceSet.ALL, values);
-        if ((all - sumIn(wider, values)) * (manySeries ? SHORT_LIVED_SHARE : 2) < all
+        int share =
+                manySeries && wider.spanCount() <= SHORT_LIVED_SPANS_MAX ? SHORT_LIVED_SHARE : 2;
+        if ((all - sumIn(wider, values)) * share < all
                 || wider.spanCount() > SPANS_MAX
                 || wider.equals(guess)) {
             return false;

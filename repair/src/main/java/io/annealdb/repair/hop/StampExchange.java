@@ -91,8 +91,9 @@ final class StampExchange {
      * @param cells ascending, of one window
      * @param sample the first of them in the slices in which it differs
      * @param moreThere how many more values the successor has in that one; negative for fewer
+     * @param valuesApart how many values one side has more in each of the cells, on average
      */
-    void tryCells(List<Cell> cells, SliceExchange.Narrowed sample, long moreThere)
+    void tryCells(List<Cell> cells, SliceExchange.Narrowed sample, long moreThere, long valuesApart)
             throws IOException {
         long series = Math.max(1, sample.sums().size());
         long values = Math.max(1, sample.sums().values() + Math.max(0, moreThere));
@@ -100,7 +101,7 @@ final class StampExchange {
                 Math.min(StampSums.Scope.SERIES_MAX / series, StampSums.Scope.VALUES_MAX / values);
         long count = Math.min(cells.size(), fitting / SCOPE_SHARE);
         long valuesPerDiffering = Math.max(1, values / series / DIFFERING_SHARE);
-        long differing = count * Math.min(series, Math.abs(moreThere) / valuesPerDiffering);
+        long differing = count * Math.min(series, valuesApart / valuesPerDiffering);
         if (cells.get(0).bucket() < nextBucket || differing < seriesMin) {
             return;
         }

@@ -60,6 +60,14 @@ final class SubcellItems {
         return bits;
     }
 
+    CellSet cells() {
+        return cells;
+    }
+
+    int size() {
+        return size;
+    }
+
     /** One a subcell. */
     long[] hashes() {
         return Arrays.copyOf(hashes, size);

@@ -7,9 +7,11 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.ShardReplica;
@@ -29,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -228,6 +231,32 @@ class SliceExchangeTest {
                 };
         assertThat(source.run().pointsSent()).isEqualTo(12);
         assertThat(cells).isNotEmpty().allMatch(count -> count <= 4);
+    }
+
+    @Test
+    void slicesThatScatteredDifferencesLeaveOutByChanceAreNoGuess() throws IOException {
+        ModelReplica from = new ModelReplica();
+        ModelReplica to = new ModelReplica();
+        ItemHash hash = new ItemHash(ModelReplica.GRID.key());
+        int[] ofOneCell =
+                IntStream.iterate(0, each -> each + 1)
+                        .filter(
+                                i ->
+                                        GridGeometry.bucket(hash.series(RandomReplicas.series(i)))
+                                                == 0)
+                        .limit(1_280)
+                        .toArray();
+        for (int i = 0; i < ofOneCell.length; i++) {
+            int slice = i % SliceSet.SLICES;
+            long time = slice * ModelReplica.GRID.windowNanos() / SliceSet.SLICES;
+            put(from, ofOneCell[i], time, "a", 0);
+            if (i >= SliceSet.SLICES || slice % 16 < 3) {
+                put(to, ofOneCell[i], time, "a", 0);
+            }
+        }
+
+        assertThat(source(from, LocalSuccessor.of(to), ALWAYS).run().pointsSent()).isEqualTo(52);
+        assertThat(slicedQuestions).isZero();
     }
 
     @Test

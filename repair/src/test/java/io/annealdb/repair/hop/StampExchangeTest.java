@@ -164,7 +164,8 @@ class StampExchangeTest {
         exchange.tryCells(
                 cells,
                 new SliceExchange.Narrowed(slices, own.seriesSums(0, first, slices)),
-                moreThere);
+                moreThere,
+                Math.abs(moreThere));
 
         return exchange.take(cells.get(0)).isPresent();
     }

@@ -65,13 +65,17 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
      * @param groups at most
      */
     static ShortReadCost ofTotals(Aggregation what, int fields, long groups, ScanEstimate shard) {
-        boolean little =
-                shard.series() <= LITTLE_SERIES_MAX
-                        && isWithin(shard, LITTLE_TOTALS_BLOCKS_MAX, LITTLE_TOTALS_CACHED_ROWS_MAX);
+        double bytes = totalsBytes(what, groups, shard);
         return new ShortReadCost(
-                little,
+                hasFewBlocks(shard) && bytes <= Allowance.BYTES_MAX,
                 shard.series() + decoding(what, fields, shard),
-                totalsBytes(what, groups, shard));
+                bytes);
+    }
+
+    /** Whether totals have little to read, unless they have very many buckets or calls. */
+    static boolean hasFewBlocks(ScanEstimate shard) {
+        return shard.series() <= LITTLE_SERIES_MAX
+                && isWithin(shard, LITTLE_TOTALS_BLOCKS_MAX, LITTLE_TOTALS_CACHED_ROWS_MAX);
     }
 
     /** One block of each series is always little: a series that is written seldom has no more. */

@@ -96,7 +96,7 @@ final class ShortReads {
         int fields = scan.fields().size();
         ShortReadCost atMost = ShortReadCost.ofTotals(what, fields, shard.series(), shard);
         if (atMost.little()
-                || atMost.work() > allowance.workLeft()
+                || atMost.work() > allowance.workLeft() && !ShortReadCost.hasFewBlocks(shard)
                 || atMost.answerBytes() <= allowance.bytesLeft()) {
             return atMost;
         }

@@ -112,6 +112,14 @@ class ShortReadsBudgetTest {
     }
 
     @Test
+    void fewBlocksAreNotReadWhereTheirTotalsAreLarge() {
+        ShardContent shard = shard(200, 200);
+        assertThat(hasTotals(shard, sums(1, 10, "host"), new Allowance())).isTrue();
+        assertThat(hasTotals(shard, sums(300, 10, "host"), new Allowance())).isFalse();
+        assertThat(hasTotals(shard, sums(300, 10, "region"), new Allowance())).isTrue();
+    }
+
+    @Test
     void aNodeReadsOnlySomeSuchShards() {
         Allowance allowance = new Allowance();
         assertThat(IntStream.range(0, 52))

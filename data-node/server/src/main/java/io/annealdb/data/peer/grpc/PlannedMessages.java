@@ -2,7 +2,6 @@ package io.annealdb.data.peer.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
@@ -78,25 +77,28 @@ final class PlannedMessages {
 
     /** The answer of a shard, without its fields; its totals are given back. */
     static ShardTotals.Builder encode(Question.PlannedTotals answer) {
-        ShardTotals.Builder out = ShardTotals.newBuilder().setMore(answer.totals().isEmpty());
-        if (answer.totals().isPresent()) {
-            List<ByteString> parts = parts(answer.totals().get());
-            boolean few = Each.sum(parts, ByteString::size) <= Allowance.BYTES_MAX;
-            out.setMore(!few).addAllTotals(few ? parts : List.of());
-        }
-        return out;
+        Optional<List<ByteString>> parts = answer.totals().flatMap(PlannedMessages::parts);
+        return ShardTotals.newBuilder()
+                .setMore(parts.isEmpty())
+                .addAllTotals(parts.orElse(List.of()));
     }
 
-    private static List<ByteString> parts(GroupTotals totals) {
+    /** Empty if they are too large for a message; those on disk may be larger than the heap. */
+    private static Optional<List<ByteString>> parts(GroupTotals totals) {
         List<ByteString> parts = new ArrayList<>();
         if (totals.isEmpty() && totals.rows() == 0) {
             totals.close();
-            return parts;
+            return Optional.of(parts);
         }
+        long bytes = 0;
         try (EncodedRuns runs = EncodedRuns.of(totals)) {
-            runs.forEachRemaining(part -> parts.add(UnsafeByteOperations.unsafeWrap(part)));
+            while (bytes <= Allowance.BYTES_MAX && runs.hasNext()) {
+                byte[] part = runs.next();
+                bytes += part.length;
+                parts.add(UnsafeByteOperations.unsafeWrap(part));
+            }
         }
-        return parts;
+        return bytes <= Allowance.BYTES_MAX ? Optional.of(parts) : Optional.empty();
     }
 
     /** Empty if they have to be asked for alone. */

@@ -108,6 +108,29 @@ class PlannedTotalsTest {
     }
 
     @Test
+    void totalsAreEncodedNoFurtherThanAMessageHolds() {
+        AtomicInteger checkpoints = new AtomicInteger(); // one before each part
+        Aggregation byHost = new Aggregation(List.of("h"), SUM.calls(), SUM.times());
+        GroupTotals totals =
+                new GroupTotals(byHost, bytes -> checkpoints.addAndGet(bytes == 0 ? 1 : 0));
+        long[] one = {1};
+        SeriesColumns.Column[] columns = {
+            new SeriesColumns.Column(FieldType.INTEGER, one, null, null)
+        };
+        for (int host = 0; host < 4_000; host++) {
+            SeriesKey key = SeriesKey.ofCanonical("m,h=" + host + "x".repeat(4_000));
+            totals.take(new SeriesColumns(key, one, columns));
+        }
+
+        var sent = PlannedMessages.encode(new Question.PlannedTotals(FIELDS, Optional.of(totals)));
+
+        assertThat(sent.getMore()).isTrue();
+        assertThat(sent.getTotalsCount()).isZero();
+        assertThat((long) checkpoints.get())
+                .isBetween(1L, Allowance.BYTES_MAX / ScanAnswer.CHUNK_BYTES + 1);
+    }
+
+    @Test
     void aShortCallIsAnsweredAlikeAgainAndAgain() throws IOException {
         try (ServedCalls served = new ServedCalls("ask", asked -> answer((ShardId) asked[0]))) {
             GrpcPeer peer = served.peer();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +93,36 @@ class ChangingMemoryTest {
             assertThat(Answer.of(cluster, statement, context))
                     .isEqualTo(Answer.of(cluster, statement))
                     .contains("| 9000000000000000000 1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void manyCallsOfOneGroupGoThroughTheDiskOrInParts(boolean diskHasRoom) {
+        FakeCluster cluster = new FakeCluster(400, 2, 500).create("db");
+        for (int time = 0; time < 1_000; time++) {
+            StringJoiner fields = new StringJoiner(",", "m,h=h" + time % 2 + " ", " " + time);
+            for (int field = 0; field < 60; field++) {
+                fields.add("f" + field + "=" + time * field % 97 + "i");
+            }
+            cluster.write("db", fields.toString());
+        }
+        String statement = "SELECT sum(*) FROM m WHERE time >= 1 AND time < 999 GROUP BY time(2ns)";
+        SpillFolder disk = new SpillFolder(folder, diskHasRoom ? 0 : Long.MAX_VALUE / 2);
+        try (QueryMemory.Room room = new QueryMemory(BYTES_MAX, BYTES_MAX, disk).enter()) {
+            QueryContext context =
+                    new QueryContext(
+                            "db",
+                            null,
+                            Answer.NOW,
+                            QueryLimits.NONE,
+                            () -> false,
+                            room,
+                            note -> {});
+
+            assertThat(Answer.of(cluster, statement, context))
+                    .isEqualTo(Answer.of(cluster, statement))
+                    .contains("| 998 ");
         }
     }
 

@@ -271,6 +271,13 @@ public record Aggregation(
         return times.interval() == 0 ? 1 : ((double) lastTime() - firstTime()) / times.interval();
     }
 
+    /**
+     * What a bucket takes of the heap in which all calls have values; only if {@link #portable}.
+     */
+    public long bucketBytes() {
+        return GroupStates.BUCKET_BYTES + (long) GroupStates.SLOT_BYTES * calls.size();
+    }
+
     /** The results of all calls, at most, if none lists its values. */
     double pointsOfBucket() {
         double points = 0;

@@ -234,7 +234,7 @@ final class CallSelect extends SelectRun {
 
     /** Reads all groups at once; if one of them is too large for that, each by itself. */
     private Iterator<GroupKey> wholeOrCut() {
-        if (bound.dimensions().isEmpty()) {
+        if (bound.dimensions().isEmpty() && TimeParts.areBetterThanDisk(whatIsAsked(), context)) {
             TimeParts parts = partsOf(reads.get(0).series(), context);
             totals = parts.whole();
             return totals == null ? parts.keys() : totals.keys();
@@ -248,6 +248,9 @@ final class CallSelect extends SelectRun {
                 throw e;
             }
             shards.budget().rewind(counted);
+            if (bound.dimensions().isEmpty()) {
+                return partsOf(reads.get(0).series(), context).keys();
+            }
             SeriesGroups all = new SeriesGroups(reads, bound, shards, context);
             if (all.keys().size() > CUT_MAX) {
                 throw e;

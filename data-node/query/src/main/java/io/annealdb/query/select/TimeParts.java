@@ -44,6 +44,11 @@ final class TimeParts {
     /** After a part that took less than this share of its room the next is twice as long. */
     private static final int SPARSE_SHARE = 4;
 
+    /** With so many calls, parts have at least so many buckets, or the disk is faster. */
+    private static final int WIDE_CALLS_MIN = 32;
+
+    private static final int WIDE_BUCKETS_MIN = 100;
+
     /** Several calls go through the parts side by side, and one of them may be ahead. */
     private static final int KEPT = 2;
 
@@ -57,7 +62,8 @@ final class TimeParts {
     private final List<Part> parts = new ArrayList<>(); // as far as they were read
     private final Map<Part, GroupTotals> kept = new LinkedHashMap<>();
     private GroupTotals edges; // the first and the last value of each call; null at first
-    private long buckets = Long.MAX_VALUE; // that the next part has at most
+    private Part filled; // from the first of these to the last
+    private long buckets; // that the next part has at most
     private boolean sparse; // whether what was read last took little of its room
 
     /**
@@ -73,6 +79,19 @@ final class TimeParts {
         this.context = context;
         this.budget = budget;
         this.read = read;
+        this.buckets = Math.max(1, fitting(what, context));
+    }
+
+    /** How many buckets a part has room for, if each call has a value in each. */
+    private static long fitting(Aggregation what, QueryContext context) {
+        return context.room().share() / PART_SHARE / what.bucketBytes();
+    }
+
+    /** Not if they would be very short: each reads the blocks of all fields again. */
+    static boolean areBetterThanDisk(Aggregation what, QueryContext context) {
+        return what.calls().size() < WIDE_CALLS_MIN
+                || fitting(what, context) >= WIDE_BUCKETS_MIN
+                || !context.room().spill().hasDisk();
     }
 
     static boolean canCut(Aggregation what) {
@@ -167,8 +186,22 @@ final class TimeParts {
             }
             Part all = new Part(what.firstTime(), what.lastTime());
             edges = read.apply(over(all, TimeBuckets.NONE, picked), context.holding());
+            filled = span(edges);
         }
         return edges;
+    }
+
+    private Part span(GroupTotals picked) {
+        long min = Long.MAX_VALUE;
+        long max = Long.MIN_VALUE;
+        for (Aggregate call : what.calls()) {
+            OptionalLong first = picked.pickedTime(edge("first", call));
+            if (first.isPresent()) {
+                min = Math.min(min, first.getAsLong());
+                max = Math.max(max, picked.pickedTime(edge("last", call)).orElseThrow());
+            }
+        }
+        return new Part(min, max);
     }
 
     private static Aggregate edge(String function, Aggregate call) {
@@ -206,15 +239,8 @@ final class TimeParts {
 
     /** What is left of the time in which there are values; null at the end. */
     private Part left() {
-        long min = Long.MAX_VALUE;
-        long max = Long.MIN_VALUE;
-        for (Aggregate call : what.calls()) {
-            OptionalLong first = edges.pickedTime(edge("first", call));
-            if (first.isPresent()) {
-                min = Math.min(min, first.getAsLong());
-                max = Math.max(max, edges.pickedTime(edge("last", call)).orElseThrow());
-            }
-        }
+        long min = filled.min;
+        long max = filled.max;
         if (!parts.isEmpty()) {
             Part last = parts.get(parts.size() - 1);
             if (what.times().ascending()) {

@@ -37,10 +37,22 @@ public final class SpilledBlocks {
      */
     public static List<SpilledBlocks> fewer(
             List<SpilledBlocks> runs, Function<List<SpilledBlocks>, SpilledBlocks> merge) {
+        return fewer(runs, MERGED_MAX, merge);
+    }
+
+    /**
+     * The same where fewer can be read side by side.
+     *
+     * @param most at least 2
+     */
+    public static List<SpilledBlocks> fewer(
+            List<SpilledBlocks> runs,
+            int most,
+            Function<List<SpilledBlocks>, SpilledBlocks> merge) {
         List<SpilledBlocks> left = new ArrayList<>(runs);
-        for (int from = 0; left.size() > MERGED_MAX; from++) {
+        for (int from = 0; left.size() > most; from++) {
             from = from + 1 < left.size() ? from : 0;
-            int wanted = Math.min(MERGED_MAX, left.size() - MERGED_MAX + 1);
+            int wanted = Math.min(most, left.size() - most + 1);
             List<SpilledBlocks> some = left.subList(from, Math.min(left.size(), from + wanted));
             SpilledBlocks merged = merge.apply(List.copyOf(some));
             some.clear();

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.query.Holding;
+import io.annealdb.query.QueryException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds what totals take while they are computed for another node. It has no disk to go to. */
@@ -15,12 +16,18 @@ final class BoundedHolding implements Holding {
     }
 
     /**
-     * @throws TooManyValuesException above the bound
+     * @throws TooManyValuesException above the bound, and where the node has no room for more
      */
     @Override
     public void accept(long bytes) {
-        counted.accept(bytes);
-        if (held.addAndGet(bytes) > bytesMax && bytes >= 0) {
+        long all = held.addAndGet(bytes);
+        try {
+            counted.accept(bytes);
+        } catch (QueryException e) {
+            boolean refused = e.isTooCostly() && bytesMax < Long.MAX_VALUE;
+            throw refused ? new TooManyValuesException(all - bytes) : e;
+        }
+        if (all > bytesMax && bytes >= 0) {
             throw new TooManyValuesException(bytesMax);
         }
     }

@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.QueryException;
@@ -24,6 +25,9 @@ import java.util.List;
 final class BucketStore {
     /** One bucket may be as large as so many times what is held before groups are written down. */
     static final int LARGEST = 4;
+
+    /** Of the state of a call, with room for its first buckets. */
+    private static final long STATE_BYTES = 500;
 
     /** Fewer bytes of values are not worth a read of their own. */
     private static final int APART_BYTES_MIN = 4 << 10;
@@ -61,9 +65,24 @@ final class BucketStore {
         return spill.bytesInMemory();
     }
 
-    /** So much of each run may be in memory while these are merged. */
+    /**
+     * So much of each run may be in memory while these are merged. With very many calls it is what
+     * their states take anyway, which are made for each piece.
+     */
     long pieceBytes() {
-        return spill.bytesInMemory() / SpilledBlocks.MERGED_MAX;
+        return Math.max(
+                spill.bytesInMemory() / SpilledBlocks.MERGED_MAX,
+                Math.min(spill.bytesInMemory(), stateBytes()));
+    }
+
+    /** So many runs may be read side by side: each has its own states. */
+    int runsMax() {
+        long fitting = LARGEST * spill.bytesInMemory() / (stateBytes() + pieceBytes());
+        return (int) Longs.constrainToRange(fitting, 2, SpilledBlocks.MERGED_MAX);
+    }
+
+    private long stateBytes() {
+        return STATE_BYTES * what.calls().size();
     }
 
     boolean isAscending() {

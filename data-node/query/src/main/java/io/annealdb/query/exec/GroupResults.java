@@ -12,10 +12,8 @@ import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -31,7 +29,6 @@ final class GroupResults {
     private final Buckets buckets;
     private final Cells cells;
     private final CallStates states;
-    private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
 
     GroupResults(
             Aggregation what,
@@ -44,18 +41,6 @@ final class GroupResults {
         this.buckets = buckets;
         this.cells = cells;
         this.states = states;
-    }
-
-    /** A percentile without a state of its own has that of the median. */
-    private int indexOf(Aggregate call) {
-        if (indexes == null) {
-            indexes = new HashMap<>();
-            for (int i = 0; i < states.size(); i++) {
-                indexes.putIfAbsent(what.calls().get(i), i);
-            }
-        }
-        Integer own = indexes.get(call);
-        return own != null ? own : indexes.get(call.asMedian());
     }
 
     /** The cells that a call has of some buckets. */
@@ -75,10 +60,10 @@ final class GroupResults {
      * The results in a group of an aggregate with at most one a bucket, in the order of the answer,
      * before filling. Only of a call that has a field.
      *
+     * @param call the place of its state
      * @param alone whether the statement has no other call
      */
-    CallRun points(int group, Aggregate spec, boolean alone) {
-        int call = indexOf(spec);
+    CallRun points(int group, int call, Aggregate spec, boolean alone) {
         PartialAggregate state = states.get(call);
         FieldType type = spec.resultType();
         boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
@@ -115,8 +100,7 @@ final class GroupResults {
     /**
      * The same of a call with several results a bucket: in short runs, as there may be very many.
      */
-    Iterator<CallRun> eachPoint(int group, Aggregate spec) {
-        int call = indexOf(spec);
+    Iterator<CallRun> eachPoint(int group, int call, Aggregate spec) {
         PartialAggregate state = states.get(call);
         return Iterators.concat(
                 Iterators.transform(
@@ -171,8 +155,7 @@ final class GroupResults {
     }
 
     /** When the one point of a group came that a call has picked over the whole range. */
-    OptionalLong pickedTime(int group, Aggregate spec) {
-        int call = indexOf(spec);
+    OptionalLong pickedTime(int group, int call) {
         return cellsOf(buckets.of(group), call)
                 .mapToObj(states.get(call)::results)
                 .flatMap(List::stream)
@@ -181,8 +164,7 @@ final class GroupResults {
     }
 
     /** Of a percentile over the whole range, whose point is not shown. */
-    Optional<ValueRank> valueRank(int group, Aggregate spec) {
-        int call = indexOf(spec);
+    Optional<ValueRank> valueRank(int group, int call) {
         OptionalInt cell = cellsOf(buckets.of(group), call).findFirst();
         return cell.isEmpty()
                 ? Optional.empty()

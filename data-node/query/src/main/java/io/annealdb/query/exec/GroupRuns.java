@@ -81,7 +81,7 @@ final class GroupRuns {
      * @param ascending the order of their keys in which they come
      */
     GroupMerge merged(boolean ascending) {
-        runs = SpilledBlocks.fewer(runs, some -> write(merge(some, true)));
+        runs = SpilledBlocks.fewer(runs, store.runsMax(), some -> write(merge(some, true)));
         return merge(runs, ascending);
     }
 

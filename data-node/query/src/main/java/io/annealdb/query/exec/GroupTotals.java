@@ -16,8 +16,10 @@ import io.annealdb.query.partial.ValueRank;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -31,6 +33,9 @@ import java.util.stream.IntStream;
  */
 public final class GroupTotals implements RowSink, AutoCloseable {
     private static final long WAITING_BYTES_MAX = 4 << 20;
+
+    /** Buckets times calls that keep values or points, from one notice to the next. */
+    private static final int STEP_CELLS_MAX = 16_384;
 
     private final Aggregation what;
     private final PickedRow beside;
@@ -47,6 +52,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private HeldGroups groups; // all, or those that came last; null until there is one
     private GroupRuns runs; // on disk; null as long as memory has room for all
     private ReadGroups read; // null until somebody asks for groups: no rows may come in after that
+    private Map<Aggregate, Integer> indexes; // of the calls; null until results are asked for
     private ColumnReader reader; // null until rows come, as the next
     private GroupText text;
     private SeriesKey series; // whose rows came last, and its group
@@ -143,10 +149,12 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         SeriesColumns counted =
                 what.filtersRows() ? what.filter().counted(columns, false) : columns;
         if (counted.size() > 0) {
-            int group = group(counted.series());
-            groups().add(group, counted);
             rows += needsOneRow ? 1 : counted.size();
-            noticeFilled(group, false);
+            for (SeriesColumns step : steps(counted)) {
+                int group = group(step.series());
+                groups().add(group, step);
+                noticeFilled(group, false);
+            }
         }
     }
 
@@ -168,11 +176,23 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Takes in a run whose first columns are the arguments of the aggregates, in order. */
     public void add(SeriesColumns run) {
-        int group = group(run.series());
-        if (group >= 0) {
-            groups().add(group, run);
-            notice();
+        for (SeriesColumns step : steps(run)) {
+            int group = group(step.series());
+            if (group >= 0) {
+                groups().add(group, step);
+                notice();
+            }
         }
+    }
+
+    /** A run in parts, if its buckets would take many times the heap that it takes itself. */
+    private List<SeriesColumns> steps(SeriesColumns run) {
+        int rowsMax = Math.max(1, STEP_CELLS_MAX / what.calls().size());
+        if (portable || run.size() <= rowsMax || what.times().interval() == 0) {
+            return List.of(run);
+        }
+        double span = Math.abs((double) run.times()[run.size() - 1] - run.times()[0]);
+        return span / what.times().interval() < rowsMax ? List.of(run) : run.inParts(rowsMax);
     }
 
     /**
@@ -369,9 +389,22 @@ public final class GroupTotals implements RowSink, AutoCloseable {
      * each computed when it is asked for.
      */
     public List<CallRun> points(GroupKey group, Aggregate call, boolean alone) {
+        int index = indexOf(call);
         return Lists.transform(
                 stretches(group),
-                stretch -> stretch.states().results().points(stretch.group(), call, alone));
+                stretch -> stretch.states().results().points(stretch.group(), index, call, alone));
+    }
+
+    /** A percentile without a state of its own has that of the median. */
+    private int indexOf(Aggregate call) {
+        if (indexes == null) {
+            indexes = new HashMap<>();
+            for (int i = 0; i < what.calls().size(); i++) {
+                indexes.putIfAbsent(what.calls().get(i), i);
+            }
+        }
+        Integer own = indexes.get(call);
+        return own != null ? own : indexes.get(call.asMedian());
     }
 
     private List<Stretch> stretches(GroupKey group) {
@@ -382,17 +415,25 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** As {@link GroupResults#eachPoint}. */
     public Iterator<CallRun> eachPoint(GroupKey group, Aggregate call) {
+        int index = indexOf(call);
         return Iterators.concat(
                 Iterators.transform(
                         stretches(group).iterator(),
-                        stretch -> stretch.states().results().eachPoint(stretch.group(), call)));
+                        stretch ->
+                                stretch.states()
+                                        .results()
+                                        .eachPoint(stretch.group(), index, call)));
     }
 
     /** As {@link GroupResults#valueRank}. */
     public Optional<ValueRank> valueRank(GroupKey group, Aggregate call) {
         return stretches(group).stream()
                 .findFirst()
-                .flatMap(stretch -> stretch.states().results().valueRank(stretch.group(), call));
+                .flatMap(
+                        stretch ->
+                                stretch.states()
+                                        .results()
+                                        .valueRank(stretch.group(), indexOf(call)));
     }
 
     /** As {@link GroupResults#rows}; empty for a group with too many buckets for memory. */
@@ -435,13 +476,15 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         int number = groups().numbers().find(group);
         return number < 0
                 ? OptionalLong.empty()
-                : groups().shared().results().pickedTime(number, call);
+                : groups().shared().results().pickedTime(number, indexOf(call));
     }
 
     /** When the one point came that a call has picked over the whole range and the only group. */
     public OptionalLong pickedTime(Aggregate call) {
         HeldGroups all = read().groups();
-        return all.size() == 0 ? OptionalLong.empty() : all.shared().results().pickedTime(0, call);
+        return all.size() == 0
+                ? OptionalLong.empty()
+                : all.shared().results().pickedTime(0, indexOf(call));
     }
 
     /** As {@link TotalsParts}. */

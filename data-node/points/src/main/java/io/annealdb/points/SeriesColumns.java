@@ -1,9 +1,7 @@
 package io.annealdb.points;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * A run of points of one series as a read sees them: merged by stamp, deletes applied, one row a
@@ -97,16 +95,8 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
         return between(0, (int) count);
     }
 
-    /** Its rows one after the other, so many at a time. */
-    public List<SeriesColumns> inParts(int rowsMax) {
-        List<SeriesColumns> parts = new ArrayList<>();
-        for (int from = 0; from < size(); from += rowsMax) {
-            parts.add(between(from, Math.min(size(), from + rowsMax)));
-        }
-        return parts;
-    }
-
-    private SeriesColumns between(int from, int to) {
+    /** The rows {@code [from, to)}. */
+    public SeriesColumns between(int from, int to) {
         int[] places = new int[to - from];
         Arrays.setAll(places, row -> from + row);
         return rows(places, places.length);

@@ -34,9 +34,6 @@ import java.util.stream.IntStream;
 public final class GroupTotals implements RowSink, AutoCloseable {
     private static final long WAITING_BYTES_MAX = 4 << 20;
 
-    /** Buckets times calls that keep values or points, from one notice to the next. */
-    private static final int STEP_CELLS_MAX = 16_384;
-
     private final Aggregation what;
     private final PickedRow beside;
     private final boolean takesSummaries;
@@ -150,7 +147,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 what.filtersRows() ? what.filter().counted(columns, false) : columns;
         if (counted.size() > 0) {
             rows += needsOneRow ? 1 : counted.size();
-            for (SeriesColumns step : steps(counted)) {
+            for (SeriesColumns step : RunSteps.of(counted, what, holding)) {
                 int group = group(step.series());
                 groups().add(group, step);
                 noticeFilled(group, false);
@@ -176,23 +173,13 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     /** Takes in a run whose first columns are the arguments of the aggregates, in order. */
     public void add(SeriesColumns run) {
-        for (SeriesColumns step : steps(run)) {
+        for (SeriesColumns step : RunSteps.of(run, what, holding)) {
             int group = group(step.series());
             if (group >= 0) {
                 groups().add(group, step);
                 notice();
             }
         }
-    }
-
-    /** A run in parts, if its buckets would take many times the heap that it takes itself. */
-    private List<SeriesColumns> steps(SeriesColumns run) {
-        int rowsMax = Math.max(1, STEP_CELLS_MAX / what.calls().size());
-        if (portable || run.size() <= rowsMax || what.times().interval() == 0) {
-            return List.of(run);
-        }
-        double span = Math.abs((double) run.times()[run.size() - 1] - run.times()[0]);
-        return span / what.times().interval() < rowsMax ? List.of(run) : run.inParts(rowsMax);
     }
 
     /**

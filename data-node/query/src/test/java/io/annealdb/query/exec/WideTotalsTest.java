@@ -73,7 +73,9 @@ class WideTotalsTest {
             GroupTotals spilled = new GroupTotals(what, Holding.of(room::take, room::spill));
             for (int series = 0; series < 4; series++) {
                 SeriesColumns run = run(series, ascending);
-                run.inParts(7).forEach(expected::take);
+                for (int row = 0; row < ROWS; row += 25) {
+                    expected.take(run.between(row, row + 25));
+                }
                 spilled.take(run);
             }
 

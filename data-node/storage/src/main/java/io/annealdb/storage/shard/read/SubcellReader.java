@@ -13,11 +13,13 @@ import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.ShardServices;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,12 @@ public final class SubcellReader {
 
     /** A file with more is not read for each comparison, however few series it has. */
     private static final long READ_VALUES_MAX = 10_000_000;
+
+    /**
+     * A file of few series in many windows, as of late points, has coarse sums, to which those of
+     * all others would be folded. It is read instead, if it has at most this part of their series.
+     */
+    private static final int REREAD_SHARE = 8;
 
     private final GridGeometry geometry;
     private final ShardServices services;
@@ -62,16 +70,21 @@ public final class SubcellReader {
         SubcellSums sums = SubcellSums.ofBits(SubcellSums.forSeries(series).bits());
         FileSubcells[] subcells = new FileSubcells[files.size()];
         boolean all = true;
-        for (int i = 0; i < subcells.length; i++) {
-            if (isLarge(files.get(i))) {
-                Optional<FileSubcells> stored = files.get(i).file().subcells();
-                if (stored.isEmpty()) {
-                    writeSoon(files.get(i), series);
-                    all = false;
-                } else {
-                    sums = added(sums, stored.get().sums());
-                    subcells[i] = stored.get().withoutSums();
-                }
+        long rereadLeft = 0;
+        for (int i : largeFiles(files)) {
+            BlockFile file = files.get(i).file();
+            Optional<FileSubcells> stored = file.subcells();
+            if (stored.isEmpty()) {
+                writeSoon(files.get(i), series);
+                all = false;
+            } else if (stored.get().sums().bits() < sums.bits()
+                    && file.seriesCount() <= rereadLeft
+                    && file.summary().values() <= READ_VALUES_MAX / REREAD_SHARE) {
+                rereadLeft -= file.seriesCount();
+            } else {
+                rereadLeft += file.seriesCount() / REREAD_SHARE;
+                sums = added(sums, stored.get().sums());
+                subcells[i] = stored.get().withoutSums();
             }
         }
         for (int i = 0; all && i < subcells.length; i++) {
@@ -90,6 +103,15 @@ public final class SubcellReader {
         SubcellSums both = more.bits() < sums.bits() ? sums.folded(more.bits()) : sums;
         both.add(more);
         return both;
+    }
+
+    /** Their places, those with most series first: these decide how finely the shard is cut. */
+    private List<Integer> largeFiles(List<ShardFile> files) {
+        return IntStream.range(0, files.size())
+                .filter(i -> isLarge(files.get(i)))
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> -files.get(i).file().seriesCount()))
+                .toList();
     }
 
     private boolean isLarge(ShardFile file) {

@@ -30,6 +30,7 @@ class ManyGroupsBenchIT {
     private static final int TWO_HOURS = 7_200;
     private static final int STEPS_A_YEAR = 52 * 7 * 12;
     private static final int WEEKS = 52;
+    private static final int MINUTES_A_DAY = 1_440;
     private static final int CONTAINERS = 50_000;
     private static final int STEPS_AN_HOUR = 240;
 
@@ -128,6 +129,21 @@ class ManyGroupsBenchIT {
         }
     }
 
+    /** With {@code ANNEAL_HEAP=256m} the buckets go through the disk. */
+    @Test
+    void aDayOfTwoHostsWithTwoThousandFields() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            for (int minute = 0; minute < MINUTES_A_DAY; minute++) {
+                cluster.mustWrite(1, "d", "all", allMetrics(0, minute) + allMetrics(1, minute));
+            }
+            String byMinute = " FROM jvm WHERE time >= 0s AND time < 1d GROUP BY time(1m)";
+            measure(cluster, run -> "SELECT mean(*)" + byMinute);
+            measure(cluster, run -> "SELECT mean(*)" + byMinute + ", host");
+            measure(cluster, run -> "SELECT median(*)" + byMinute);
+        }
+    }
+
     @Test
     void aYearOfAThousandHosts() throws IOException {
         try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "2")) {
@@ -192,6 +208,14 @@ class ManyGroupsBenchIT {
                 }
             }
         }
+    }
+
+    private static String allMetrics(int host, int minute) {
+        StringJoiner fields = new StringJoiner(",");
+        for (int field = 0; field < METRICS; field++) {
+            fields.add("metric_" + field + "=" + (host + 7 * minute + 31 * field) % 997 + ".5");
+        }
+        return "jvm,host=h%d %s %d000000000\n".formatted(host, fields, 60 * minute);
     }
 
     private static String tenOfAllMetrics(int row) {

@@ -20,7 +20,7 @@
  * aggregates: TotalBlocks.
  *
  * <p>Totals come from {@code exec}, rows from {@code rows}. A group with more buckets of time than
- * memory has room for comes in TimeParts if it is the only one and its calls are portable; else its
- * totals lie on disk.
+ * memory has room for comes in TimeParts if it is the only one, its calls are portable, and they
+ * are few enough for long parts; else its totals lie on disk.
  */
 package io.annealdb.query.select;

@@ -22,11 +22,13 @@ final class RunSteps {
         if (times.interval() == 0 || (long) run.size() * what.calls().size() <= CELLS_MAX) {
             return List.of(run);
         }
-        long bucketsMax = Math.max(1, cellsMax(what, holding) / cellsOfBucket(run, what));
         double span = Math.abs((double) run.times()[run.size() - 1] - run.times()[0]);
-        return run.size() <= bucketsMax || span / times.interval() < bucketsMax
-                ? List.of(run)
-                : cut(run, times, bucketsMax);
+        double buckets = Math.min(run.size(), span / times.interval() + 1);
+        if (buckets * what.calls().size() <= CELLS_MAX) {
+            return List.of(run);
+        }
+        long bucketsMax = Math.max(1, cellsMax(what, holding) / cellsOfBucket(run, what));
+        return buckets <= bucketsMax ? List.of(run) : cut(run, times, bucketsMax);
     }
 
     private static long cellsMax(Aggregation what, Holding holding) {

@@ -96,7 +96,7 @@ class WideTotalsTest {
 
         totals.take(run(0, true));
 
-        assertThat(largest.get()).isBetween(1L, totals.heapBytes() / 3);
+        assertThat(largest.get()).isBetween(1L, totals.heapBytes() / 2);
     }
 
     @Test

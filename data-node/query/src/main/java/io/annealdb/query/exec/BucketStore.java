@@ -66,13 +66,12 @@ final class BucketStore {
     }
 
     /**
-     * So much of each run may be in memory while these are merged. With very many calls it is what
-     * their states take anyway, which are made for each piece.
+     * So much of each run may be in memory while these are merged. With very many calls that keep
+     * no values it is what their states take anyway, which are made for each piece.
      */
     long pieceBytes() {
-        return Math.max(
-                spill.bytesInMemory() / SpilledBlocks.MERGED_MAX,
-                Math.min(spill.bytesInMemory(), stateBytes()));
+        long share = spill.bytesInMemory() / SpilledBlocks.MERGED_MAX;
+        return keepsValues ? share : Math.max(share, Math.min(spill.bytesInMemory(), stateBytes()));
     }
 
     /** So many runs may be read side by side: each has its own states. */

@@ -53,8 +53,7 @@ final class SubcellExchange {
     private final int salt;
     private final List<SubcellSet> found = new ArrayList<>();
 
-    private SubcellSums sums;
-    private int bits; // of the coarser sums
+    private SubcellSums sums; // cut as the coarser ones of both sides
 
     SubcellExchange(ReplicaSnapshot snapshot, HopTalk talk, int salt) {
         this.snapshot = snapshot;
@@ -74,7 +73,7 @@ final class SubcellExchange {
             return SubcellSet.ALL;
         }
         // The successor sums the files of all these windows at once, and says how finely.
-        bits = ask(sums.bits(), setOf(cells), 0, 1).bits();
+        int bits = ask(setOf(cells), 0, 1).bits();
         if (bits == 0) {
             return SubcellSet.ALL;
         }
@@ -122,7 +121,7 @@ final class SubcellExchange {
     }
 
     private SubcellItems itemsOf(List<Shared> cells) {
-        return SubcellItems.of(sums, bits, setOf(cells), salt);
+        return SubcellItems.of(sums, sums.bits(), setOf(cells), salt);
     }
 
     /**
@@ -137,8 +136,8 @@ final class SubcellExchange {
         long more = SYMBOLS_MIN + SYMBOLS_PER_DIFFERENCE * expected;
         while (theirs.size() < most) {
             int count = (int) Math.min(more, most - theirs.size());
-            Answer.Subcells answer = ask(bits, own.cells(), theirs.size(), count);
-            if (answer.bits() != bits) {
+            Answer.Subcells answer = ask(own.cells(), theirs.size(), count);
+            if (answer.bits() != own.bits()) {
                 break; // it has taken a new snapshot
             }
             theirs = theirs.followedBy(answer.symbols());
@@ -151,11 +150,10 @@ final class SubcellExchange {
         return Optional.empty();
     }
 
-    private Answer.Subcells ask(int wantedBits, CellSet cells, int from, int count)
-            throws IOException {
+    private Answer.Subcells ask(CellSet cells, int from, int count) throws IOException {
         Answer.Subcells answer =
                 talk.ask(
-                        new Question.SubcellSymbols(salt, from, count, wantedBits, cells),
+                        new Question.SubcellSymbols(salt, from, count, sums.bits(), cells),
                         Answer.Subcells.class);
         if (answer.bits() != 0 && answer.symbols().size() != count) {
             throw new IOException(

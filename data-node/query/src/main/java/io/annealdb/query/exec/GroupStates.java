@@ -124,11 +124,16 @@ final class GroupStates {
 
     /** Whether few of so many calls have values in a run whose first columns are theirs. */
     static boolean isSparse(SeriesColumns run, int calls) {
+        return cellsOfBucket(run, calls) < calls;
+    }
+
+    /** How many a bucket of such a run takes: one for each call, unless few have values. */
+    static int cellsOfBucket(SeriesColumns run, int calls) {
         int filledCalls = 0;
         for (int call = 0; call < calls && Cells.areFew(filledCalls, calls); call++) {
             filledCalls += run.columns()[call].type() == null ? 0 : 1;
         }
-        return Cells.areFew(filledCalls, calls);
+        return Cells.areFew(filledCalls, calls) ? filledCalls : calls;
     }
 
     /** How many calls have values in a summary, at most. */

@@ -27,22 +27,14 @@ final class RunSteps {
         if (buckets * what.calls().size() <= CELLS_MAX) {
             return List.of(run);
         }
-        long bucketsMax = Math.max(1, cellsMax(what, holding) / cellsOfBucket(run, what));
+        int cells = Math.max(1, GroupStates.cellsOfBucket(run, what.calls().size()));
+        long bucketsMax = Math.max(1, cellsMax(what, holding) / cells);
         return buckets <= bucketsMax ? List.of(run) : cut(run, times, bucketsMax);
     }
 
     private static long cellsMax(Aggregation what, Holding holding) {
         long fitting = holding.spill().bytesInMemory() / GroupStates.SLOT_BYTES;
         return what.portable() ? Math.max(CELLS_MAX, fitting) : CELLS_MAX;
-    }
-
-    private static int cellsOfBucket(SeriesColumns run, Aggregation what) {
-        int calls = what.calls().size();
-        int filled = 0;
-        for (int call = 0; call < calls; call++) {
-            filled += run.columns()[call].type() == null ? 0 : 1;
-        }
-        return Cells.areFew(filled, calls) ? Math.max(1, filled) : calls;
     }
 
     private static List<SeriesColumns> cut(SeriesColumns run, ReadTimes times, long bucketsMax) {

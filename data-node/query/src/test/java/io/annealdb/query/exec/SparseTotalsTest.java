@@ -34,12 +34,16 @@ class SparseTotalsTest {
 
     @TempDir private Path folder;
 
+    /** A call on each of so many fields of whole numbers. */
+    static List<Aggregate> calls(String function, int fields) {
+        return IntStream.range(0, fields)
+                .mapToObj(field -> new ColumnRef("f" + field, FieldType.INTEGER, false))
+                .map(field -> new Aggregate(function, field, 0, List.of(), 0))
+                .toList();
+    }
+
     private static Aggregation what(String function, String tag, long interval) {
-        List<Aggregate> calls =
-                IntStream.range(0, FIELDS)
-                        .mapToObj(field -> new ColumnRef("f" + field, FieldType.INTEGER, false))
-                        .map(field -> new Aggregate(function, field, 0, List.of(), 0))
-                        .toList();
+        List<Aggregate> calls = calls(function, FIELDS);
         TimeBuckets buckets = new TimeBuckets(interval, 0, ZoneOffset.UTC);
         return new Aggregation(List.of(tag), calls, new ReadTimes(0, 99, buckets, true, 0));
     }

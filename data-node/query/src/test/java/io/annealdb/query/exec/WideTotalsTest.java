@@ -15,7 +15,6 @@ import io.annealdb.query.SpillFolder;
 import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.CallSpec.Aggregate;
-import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import io.annealdb.query.plan.TimeBuckets;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,11 +37,7 @@ class WideTotalsTest {
     @TempDir private Path folder;
 
     private static Aggregation what(String function, int fields, boolean ascending) {
-        List<Aggregate> calls =
-                IntStream.range(0, fields)
-                        .mapToObj(field -> new ColumnRef("f" + field, FieldType.INTEGER, false))
-                        .map(field -> new Aggregate(function, field, 0, List.of(), 0))
-                        .toList();
+        List<Aggregate> calls = SparseTotalsTest.calls(function, fields);
         TimeBuckets buckets = new TimeBuckets(2, 0, ZoneOffset.UTC);
         return new Aggregation(List.of(), calls, new ReadTimes(0, ROWS, buckets, ascending, 0));
     }
@@ -97,6 +91,18 @@ class WideTotalsTest {
         totals.take(run(0, true));
 
         assertThat(largest.get()).isBetween(1L, totals.heapBytes() / 2);
+    }
+
+    @Test
+    void sumsAreCutBetweenBucketsOnlyWhereMemoryHasNoRoom() {
+        Aggregation what = what("sum", FIELDS, true);
+        SeriesColumns run = run(0, true);
+        Spill spill = new Spill(new SpillFolder(folder, 0), 100 << 10, () -> 0);
+
+        assertThat(RunSteps.of(run, what, Holding.UNBOUNDED)).containsExactly(run);
+        assertThat(RunSteps.of(run, what, Holding.of(bytes -> {}, () -> spill)))
+                .map(SeriesColumns::size)
+                .containsExactly(162, 162, 76);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.annealdb.points.codec;
 
 import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdException;
 
 /**
  * What rows and runs of columns are wrapped in: {@code version <1b> | packing <1b> | body}, the
@@ -45,28 +44,20 @@ final class Envelope {
         if (bodyBytes < packedMin) {
             return plain.toBytes();
         }
-        ByteWriter packed = new ByteWriter((int) Zstd.compressBound(bodyBytes) + 16);
+        int frameBytesMax = ZstdFrames.frameBytesMax(bodyBytes);
+        ByteWriter packed = new ByteWriter(frameBytesMax + 16);
         packed.writeByte(plain.array()[0]);
         packed.writeByte(ZSTD);
         packed.writeUnsigned(bodyBytes);
         int at = packed.size();
-        packed.reserve((int) Zstd.compressBound(bodyBytes));
-        long frameBytes =
-                Zstd.compressByteArray(
-                        packed.array(),
-                        at,
-                        packed.array().length - at,
-                        plain.array(),
-                        HEADER_BYTES,
-                        bodyBytes,
-                        ZSTD_LEVEL);
-        if (Zstd.isError(frameBytes)) {
-            throw new IllegalStateException("zstd: " + Zstd.getErrorName(frameBytes));
-        }
+        packed.reserve(frameBytesMax);
+        int frameBytes =
+                ZstdFrames.compress(
+                        plain.array(), HEADER_BYTES, plain.size(), ZSTD_LEVEL, packed.array(), at);
         if (at + frameBytes > plain.size() - bodyBytes / 16) {
             return plain.toBytes();
         }
-        packed.advance((int) frameBytes);
+        packed.advance(frameBytes);
         return packed.toBytes();
     }
 
@@ -97,16 +88,6 @@ final class Envelope {
         if (Zstd.getFrameContentSize(bytes, at, to - at) != bodyBytes) {
             throw new MalformedException("no zstd frame of " + bodyBytes + " bytes");
         }
-        byte[] body = new byte[bodyBytes];
-        long got;
-        try {
-            got = Zstd.decompressByteArray(body, 0, bodyBytes, bytes, at, to - at);
-        } catch (ZstdException e) {
-            throw new MalformedException("damaged zstd frame", e);
-        }
-        if (got != bodyBytes) {
-            throw new MalformedException("damaged zstd frame");
-        }
-        return new ByteReader(body, 0, bodyBytes);
+        return new ByteReader(ZstdFrames.decompress(bytes, at, to, bodyBytes), 0, bodyBytes);
     }
 }

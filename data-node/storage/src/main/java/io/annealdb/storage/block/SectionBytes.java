@@ -1,9 +1,9 @@
 package io.annealdb.storage.block;
 
-import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import com.google.common.primitives.Bytes;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.ZstdFrames;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class SectionBytes implements Closeable {
         long rawBytes = head.size() + packedBytes;
         Sections.checkLength(rawBytes);
         takePacked();
-        parts.add(0, Zstd.compress(head.toBytes(), Sections.LEVEL));
+        parts.add(0, ZstdFrames.compress(head.toBytes(), Sections.LEVEL));
         byte[] stored = Bytes.concat(parts.toArray(byte[][]::new));
         parts.clear();
         return stored.length == rawBytes

@@ -1,9 +1,9 @@
 package io.annealdb.storage.block;
 
-import com.github.luben.zstd.Zstd;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.points.codec.ZstdFrames;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +36,7 @@ final class Sections {
 
         /** All of it at once; {@link SectionReader} is for those that grow with the series. */
         byte[] raw() {
-            return isPlain() ? stored : TextColumn.inflate(stored, rawBytes);
+            return isPlain() ? stored : ZstdFrames.decompress(stored, 0, stored.length, rawBytes);
         }
     }
 
@@ -78,13 +78,13 @@ final class Sections {
     }
 
     static Packed pack(byte[] raw) {
-        byte[] packed = Zstd.compress(raw, LEVEL);
+        byte[] packed = ZstdFrames.compress(raw, LEVEL);
         return new Packed(packed.length < raw.length ? packed : raw, raw.length);
     }
 
     /** Of equal lengths a reader takes the bytes as they are: an empty frame makes them longer. */
     static byte[] withEmptyFrame(byte[] stored) {
-        byte[] empty = Zstd.compress(new byte[0], LEVEL);
+        byte[] empty = ZstdFrames.compress(new byte[0], LEVEL);
         byte[] longer = Arrays.copyOf(stored, stored.length + empty.length);
         System.arraycopy(empty, 0, longer, stored.length, empty.length);
         return longer;

@@ -1,9 +1,9 @@
 package io.annealdb.storage.block;
 
-import com.github.luben.zstd.Zstd;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.points.codec.ZstdFrames;
 import io.annealdb.storage.disk.Directory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -124,7 +124,7 @@ final class StatisticsPieces {
         }
 
         private void pack() {
-            byte[] frame = Zstd.compress(plain.toBytes(), Sections.LEVEL);
+            byte[] frame = ZstdFrames.compress(plain.toBytes(), Sections.LEVEL);
             if (frame.length == plain.size()) {
                 frame = Sections.withEmptyFrame(frame);
             }

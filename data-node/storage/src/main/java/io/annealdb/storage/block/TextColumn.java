@@ -1,10 +1,9 @@
 package io.annealdb.storage.block;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdException;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.points.codec.ZstdFrames;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class TextColumn {
         byte[] stored = raw.toBytes();
         int form = PLAIN;
         if (stored.length > WORTH_COMPRESSING_BYTES) {
-            byte[] packed = Zstd.compress(stored, LEVEL);
+            byte[] packed = ZstdFrames.compress(stored, LEVEL);
             if (packed.length < stored.length) {
                 stored = packed;
                 form = ZSTD;
@@ -76,14 +75,20 @@ final class TextColumn {
         int form = in.readByte();
         int distinct = in.readCount(count, "distinct strings");
         int rawLength = in.readCount(RAW_BYTES_MAX, "bytes of strings");
-        byte[] raw = in.readBytes(in.readCount(in.remaining(), "bytes of strings"));
-        if (form == ZSTD) {
-            raw = inflate(raw, rawLength);
-        } else if (form != PLAIN) {
+        int stored = in.readCount(in.remaining(), "bytes of strings");
+        int offset = in.position();
+        in.skip(stored);
+        if (form != ZSTD && form != PLAIN) {
             throw new MalformedException("unknown form of strings " + form);
         }
         byte[][] texts = new byte[distinct][];
-        ByteReader inner = new ByteReader(raw, 0, raw.length);
+        ByteReader inner =
+                form == PLAIN
+                        ? new ByteReader(source, offset, offset + stored)
+                        : new ByteReader(
+                                ZstdFrames.decompress(source, offset, offset + stored, rawLength),
+                                0,
+                                rawLength);
         for (int i = 0; i < distinct; i++) {
             texts[i] = inner.readBlock();
         }
@@ -95,18 +100,5 @@ final class TextColumn {
             }
         }
         return texts;
-    }
-
-    static byte[] inflate(byte[] packed, int rawLength) {
-        try {
-            byte[] raw = new byte[rawLength];
-            long got = Zstd.decompress(raw, packed);
-            if (got != rawLength) {
-                throw new MalformedException("zstd gave " + got + " of " + rawLength + " bytes");
-            }
-            return raw;
-        } catch (ZstdException e) {
-            throw new MalformedException("bytes are not zstd: " + e.getMessage());
-        }
     }
 }

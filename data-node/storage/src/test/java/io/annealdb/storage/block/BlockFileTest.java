@@ -11,6 +11,7 @@ import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.ZstdFrames;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.disk.SimulatedDirectory;
@@ -21,7 +22,6 @@ import io.annealdb.storage.testing.TestOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,9 +201,7 @@ class BlockFileTest {
             places[i] = Sections.Place.read(in);
         }
         Sections.Place digest = places[Sections.DIGEST];
-        byte[] raw =
-                TextColumn.inflate(
-                        Arrays.copyOfRange(whole, (int) digest.offset(), tail), digest.rawBytes());
+        byte[] raw = ZstdFrames.decompress(whole, (int) digest.offset(), tail, digest.rawBytes());
         raw[raw.length - 12] ^= 1;
         byte[] stored = Sections.pack(raw).stored();
         places[Sections.DIGEST] =

@@ -3,6 +3,7 @@ package io.annealdb.storage.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.ZstdFrames;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,8 @@ class SectionBytesTest {
             byte[] read =
                     packed.stored().length == packed.rawBytes()
                             ? packed.stored()
-                            : TextColumn.inflate(packed.stored(), packed.rawBytes());
+                            : ZstdFrames.decompress(
+                                    packed.stored(), 0, packed.stored().length, packed.rawBytes());
             assertThat(read).isEqualTo(raw.toBytes());
         }
     }

@@ -1,5 +1,8 @@
 package io.annealdb.points.regex;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -10,6 +13,10 @@ import java.util.Arrays;
 final class RequiredText {
     /** Keeps the time of a search linear. */
     private static final int LENGTH_MAX = 16;
+
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private final byte[] text; // empty if none is known
 
@@ -34,7 +41,7 @@ final class RequiredText {
         text = longest.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Whether the UTF-8 in {@code [from, to)} has them. */
+    /** Whether the UTF-8 in {@code [from, to)} has them; eight offsets are tried at once. */
     boolean isIn(byte[] in, int from, int to) {
         if (text.length == 0) {
             return true;
@@ -42,7 +49,21 @@ final class RequiredText {
         int last = text.length - 1;
         byte head = text[0];
         byte tail = text[last];
-        for (int at = from; at < to - last; at++) {
+        int at = from;
+        for (; at + Long.BYTES <= to - last; at += Long.BYTES) {
+            long differs =
+                    (long) LONGS.get(in, at) ^ EACH_BYTE * head
+                            | (long) LONGS.get(in, at + last) ^ EACH_BYTE * tail;
+            // The highest bit of each byte that is zero, and perhaps of some after it.
+            long both = differs - EACH_BYTE & ~differs & EACH_BYTE << 7;
+            for (; both != 0; both &= both - 1) {
+                int begin = at + Long.numberOfTrailingZeros(both) / Byte.SIZE;
+                if (Arrays.equals(in, begin, begin + text.length, text, 0, text.length)) {
+                    return true;
+                }
+            }
+        }
+        for (; at < to - last; at++) {
             if ((in[at] ^ head | in[at + last] ^ tail) == 0
                     && Arrays.equals(in, at, at + last, text, 0, last)) {
                 return true;

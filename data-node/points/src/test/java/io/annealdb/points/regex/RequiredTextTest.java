@@ -34,6 +34,26 @@ class RequiredTextTest {
         }
     }
 
+    /** The letters differ in their lowest bit, which a search of eight bytes may mistake. */
+    @Test
+    void itIsFoundAtAnyOffsetOfALongText() {
+        Random random = new Random(1);
+        for (int round = 0; round < 5_000; round++) {
+            String wanted = letters(random, 2 + random.nextInt(7));
+            String text = letters(random, random.nextInt(60));
+            int to = random.nextInt(text.length() + 1);
+            int from = random.nextInt(to + 1);
+            RequiredText required = new RequiredText(new PatternParser(wanted).parse());
+            assertThat(required.isIn(text.getBytes(UTF_8), from, to))
+                    .as("%s in %s from %d to %d", wanted, text, from, to)
+                    .isEqualTo(text.substring(from, to).contains(wanted));
+        }
+    }
+
+    private static String letters(Random random, int length) {
+        return new String(random.ints(length, 'b', 'd').toArray(), 0, length);
+    }
+
     @Test
     void theLongestRunDecides() {
         RequiredText required = new RequiredText(new PatternParser("a.*web-[0-9]x").parse());

@@ -9,6 +9,11 @@ public interface RowPicker {
      */
     SeriesColumns pick(SeriesColumns run);
 
+    /** False if it picks the same rows whatever values they have in a field. */
+    default boolean tests(String field) {
+        return true;
+    }
+
     /** How many of the rows that were picked count to the limit of their series. */
     default int countToLimit(SeriesColumns picked) {
         return picked.size();

@@ -47,6 +47,16 @@ public interface RowSink {
     }
 
     /**
+     * Whether no row of a series is needed, since others of its group have given each field nearer
+     * to the {@link #edge}.
+     *
+     * @param time no row of the series is nearer
+     */
+    default boolean hasNearerRows(SeriesKey series, long time) {
+        return false;
+    }
+
+    /**
      * Takes in the row at the {@link #edge} of a series, in place of all its rows.
      *
      * @return false if others are needed too; then nothing was taken

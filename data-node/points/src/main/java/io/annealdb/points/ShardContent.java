@@ -59,11 +59,10 @@ public interface ShardContent extends NameSource {
      * @param maxTime last time in ns, included
      * @param rowsMax rows of a series after which no more are needed; some may come all the same
      * @param ranges of some of the fields; rows outside may come all the same
-     * @param ranking present if rowsMax counts the rows of all series of a measurement together:
-     *     only the first in order of time, of the values of these tags, and of the series' keys are
-     *     needed
+     * @param ranking present if rowsMax counts the rows of several series together
      * @param filter leaves out more rows, for a shard that applies it
      * @param progress present if series that other shards have answered are not needed
+     * @param onlyCounted fields of which it only matters which rows have a value; any may come
      */
     record Scan(
             SeriesPredicate series,
@@ -73,9 +72,10 @@ public interface ShardContent extends NameSource {
             boolean ascending,
             long rowsMax,
             List<FieldRange> ranges,
-            Optional<List<String>> ranking,
+            Optional<Ranking> ranking,
             Optional<Filter> filter,
-            Optional<ScanProgress> progress) {
+            Optional<ScanProgress> progress,
+            Set<String> onlyCounted) {
         public Scan {
             fields = List.copyOf(fields);
             ranges = List.copyOf(ranges);
@@ -93,7 +93,7 @@ public interface ShardContent extends NameSource {
                 boolean ascending,
                 long rowsMax,
                 List<FieldRange> ranges,
-                Optional<List<String>> ranking,
+                Optional<Ranking> ranking,
                 Optional<Filter> filter) {
             this(
                     series,
@@ -105,7 +105,8 @@ public interface ShardContent extends NameSource {
                     ranges,
                     ranking,
                     filter,
-                    Optional.empty());
+                    Optional.empty(),
+                    Set.of());
         }
 
         /** Rows of each series. */
@@ -196,7 +197,8 @@ public interface ShardContent extends NameSource {
                     ranges,
                     ranking,
                     filter,
-                    Optional.of(new ScanProgress(ascending, groupTags)));
+                    Optional.of(new ScanProgress(ascending, groupTags)),
+                    onlyCounted);
         }
 
         /** {@link #rowsMax} for a shard that applies the filter. */
@@ -205,8 +207,37 @@ public interface ShardContent extends NameSource {
         }
 
         /** {@link #ranking} for a shard that applies the filter. */
-        public Optional<List<String>> filteredRanking() {
+        public Optional<Ranking> filteredRanking() {
             return filter.isPresent() ? filter.get().ranking() : ranking;
+        }
+
+        /** Whether that counts the rows of all series of a measurement together. */
+        public boolean ranksMeasurements() {
+            return filteredRanking().filter(by -> !by.isByGroup()).isPresent();
+        }
+    }
+
+    /**
+     * Of the rows of each group of a measurement's series, only the first in order of time are
+     * needed.
+     *
+     * @param groupTags series with the same values of these are a group
+     * @param tieTags rows of one time follow one another by the values of these, then by the keys
+     *     of their series. Empty if something else decides: then all rows are needed that have the
+     *     time of a needed one
+     */
+    record Ranking(List<String> groupTags, Optional<List<String>> tieTags) {
+        public Ranking {
+            groupTags = List.copyOf(groupTags);
+        }
+
+        /** Where each measurement is one group. */
+        public static Ranking byTags(List<String> tieTags) {
+            return new Ranking(List.of(), Optional.of(tieTags));
+        }
+
+        public boolean isByGroup() {
+            return !groupTags.isEmpty();
         }
     }
 
@@ -217,7 +248,7 @@ public interface ShardContent extends NameSource {
      * @param rowsMax as that of a {@link Scan}
      * @param ranking as that of a {@link Scan}
      */
-    record Filter(RowPicker picker, long rowsMax, Optional<List<String>> ranking) {}
+    record Filter(RowPicker picker, long rowsMax, Optional<Ranking> ranking) {}
 
     /**
      * The same scan of less time at one of its ends, where that spares many series of its only

@@ -110,7 +110,13 @@ class FilteredScanTest {
                             .sorted(order)
                             .limit(10)
                             .toList();
-            assertThat(times(new ShardView.Filter(picker, 10, Optional.of(List.of())), ascending))
+            assertThat(
+                            times(
+                                    new ShardView.Filter(
+                                            picker,
+                                            10,
+                                            Optional.of(ShardView.Ranking.byTags(List.of()))),
+                                    ascending))
                     .containsAll(first)
                     .hasSizeLessThan(25);
         }
@@ -140,7 +146,8 @@ class FilteredScanTest {
         }
         fixture.shard.store(rows.build());
         ShardView.Filter rare =
-                new ShardView.Filter(new Multiples(each), 5, Optional.of(List.of()));
+                new ShardView.Filter(
+                        new Multiples(each), 5, Optional.of(ShardView.Ranking.byTags(List.of())));
         assertThat(times(fixture.shard, rare, true))
                 .containsOnlyOnce(1L, each + 1L, 2L * each + 1)
                 .hasSizeLessThan(10);

@@ -66,7 +66,7 @@ class FirstRowsTest {
                         true,
                         4,
                         List.of(),
-                        Optional.of(List.of()),
+                        Optional.of(ShardView.Ranking.byTags(List.of())),
                         Optional.empty());
         List<SeriesKey> given = new ArrayList<>();
         try (ShardView view = fixture.shard.view()) {
@@ -153,7 +153,7 @@ class FirstRowsTest {
                                 all.ascending(),
                                 rowsMax,
                                 List.of(),
-                                Optional.of(tags),
+                                Optional.of(ShardView.Ranking.byTags(tags)),
                                 Optional.empty()),
                         tags);
         assertThat(firstOfEachMeasurement(given, rowsMax))

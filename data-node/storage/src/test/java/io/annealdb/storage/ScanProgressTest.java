@@ -80,7 +80,8 @@ class ScanProgressTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new ScanProgress(false, groupTags)));
+                Optional.of(new ScanProgress(false, groupTags)),
+                Set.of());
     }
 
     private static ShardView.Scan rows(boolean ascending, int limit) {

@@ -12,6 +12,7 @@ import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -315,6 +316,28 @@ public record Aggregation(
     /** The fields to scan, each once. */
     public List<String> fields() {
         return innerCalls().map(SeriesCalls::reader).orElseGet(this::reader).scanned();
+    }
+
+    /** Those of the {@link #fields} whose values nothing reads. */
+    Set<String> onlyCounted() {
+        if (subquery.isPresent() || !Iterables.any(calls, Aggregation::isCount)) {
+            return Set.of();
+        }
+        Set<String> counted = new HashSet<>();
+        calls.forEach(call -> counted.add(call.argument().name()));
+        for (Aggregate call : calls) {
+            if (!isCount(call)) {
+                counted.remove(call.argument().name());
+            }
+        }
+        beside.forEach(column -> counted.remove(column.name()));
+        filter.columns().forEach(column -> counted.remove(column.name()));
+        ranges().forEach(range -> counted.remove(range.field()));
+        return counted;
+    }
+
+    private static boolean isCount(Aggregate call) {
+        return call.function().equals("count");
     }
 
     /** Gives each call's column as the call reads it, the fields beside, those of the filter. */

@@ -3,7 +3,10 @@ package io.annealdb.query.exec;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.ShardContent;
+import io.annealdb.query.plan.ColumnRef;
 import java.util.Iterator;
+import java.util.Optional;
 
 /**
  * Ends the scan of a series for {@code first()} or {@code last()} under a condition on fields. The
@@ -22,6 +25,24 @@ final class EdgeFilter implements RowPicker {
     @Override
     public SeriesColumns pick(SeriesColumns run) {
         return what.filter().counted(reader.read(run), false, run);
+    }
+
+    @Override
+    public boolean tests(String field) {
+        return what.subquery().isPresent() || what.filter().tests(field);
+    }
+
+    /**
+     * Present where each picked row has all that is asked, so that a group needs only its nearest.
+     */
+    Optional<ShardContent.Ranking> ranking() {
+        boolean oneColumn =
+                what.calls().size() == 1
+                        && what.subquery().isEmpty()
+                        && what.beside().stream().noneMatch(ColumnRef::field);
+        return oneColumn
+                ? Optional.of(new ShardContent.Ranking(what.tags(), Optional.empty()))
+                : Optional.empty();
     }
 
     @Override

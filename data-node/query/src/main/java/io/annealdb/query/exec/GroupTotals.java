@@ -161,6 +161,25 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     @Override
+    public boolean hasNearerRows(SeriesKey of, long time) {
+        if (groups == null) {
+            return false;
+        }
+        text = text == null ? new GroupText(what.tags()) : text;
+        text.read(of);
+        int group = groups.numbers().find(text);
+        boolean last = edge() == Edge.LAST;
+        for (int call = 0; group >= 0 && call < what.calls().size(); call++) {
+            OptionalLong picked = groups.shared().results().pickedTime(group, call);
+            if (picked.isEmpty()
+                    || (last ? picked.getAsLong() <= time : picked.getAsLong() >= time)) {
+                return false;
+            }
+        }
+        return group >= 0;
+    }
+
+    @Override
     public boolean takesEdge(SeriesColumns row) {
         SeriesColumns read = reader().read(row);
         if (!what.hasValueForEachCall(read, 0)) {

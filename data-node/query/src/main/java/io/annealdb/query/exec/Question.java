@@ -484,7 +484,8 @@ public sealed interface Question<A> {
                     what.ranges(),
                     Optional.empty(),
                     filter,
-                    progress);
+                    progress,
+                    what.onlyCounted());
         }
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */

@@ -66,6 +66,11 @@ public record RowFilter(
         return condition != null;
     }
 
+    /** Whether its condition reads a field. */
+    boolean tests(String field) {
+        return columns.stream().anyMatch(column -> column.name().equals(field));
+    }
+
     /** Whether its condition names anything but fields. */
     boolean readsTags() {
         return condition != null && !fields.containsAll(Exprs.references(condition));

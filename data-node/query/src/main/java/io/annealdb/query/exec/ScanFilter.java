@@ -30,6 +30,11 @@ public final class ScanFilter implements RowPicker {
     }
 
     @Override
+    public boolean tests(String field) {
+        return filter.tests(field);
+    }
+
+    @Override
     public boolean equals(Object other) {
         return other instanceof ScanFilter that
                 && filter.equals(that.filter)

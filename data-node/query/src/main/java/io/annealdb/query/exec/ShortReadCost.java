@@ -37,7 +37,10 @@ record ShortReadCost(boolean little, long work, double answerBytes) {
 
     static ShortReadCost ofRows(ShardContent.Scan scan, ScanEstimate shard) {
         int fields = scan.fields().size();
-        boolean ranked = scan.ranking().isPresent() && scan.series().onlyMeasurement().isPresent();
+        boolean ranked =
+                scan.filter().isEmpty()
+                        && scan.ranksMeasurements()
+                        && scan.series().onlyMeasurement().isPresent();
         double limit = (double) scan.rowsMax() * (ranked ? 1 : shard.series());
         double rows = Math.min(shard.rows(), limit);
         double bytes = shard.heapBytes(fields, limit);

@@ -2,6 +2,7 @@ package io.annealdb.query.exec;
 
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.parallel.SharedWork;
@@ -75,7 +76,7 @@ final class TotalsScan {
                 what.filtersRows()
                         ? question.scan(
                                 earliest,
-                                Optional.of(new ShardContent.Filter(filter, 1, Optional.empty())))
+                                Optional.of(new ShardContent.Filter(filter, 1, filter.ranking())))
                         : question.scan();
         return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
     }
@@ -116,6 +117,11 @@ final class TotalsScan {
                     @Override
                     public Edge edge() {
                         return totals.edge();
+                    }
+
+                    @Override
+                    public boolean hasNearerRows(SeriesKey series, long time) {
+                        return totals.hasNearerRows(series, time);
                     }
 
                     @Override

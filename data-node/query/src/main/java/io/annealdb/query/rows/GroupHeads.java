@@ -31,6 +31,12 @@ public final class GroupHeads {
     /** So many are worth it where they would go through the disk. */
     private static final long SPILLED_ROWS_MANY = 16;
 
+    /** The rows of a higher limit are read in slices of time rather than through the disk. */
+    private static final long SPILLED_LIMIT_MAX = 1 << 17;
+
+    /** Shards that have given so many times the limit are many, or do not apply it together. */
+    private static final int LIMITS_READ_MAX = 4;
+
     /** Part of the statement's share for the rows of a subquery, which holds its own meanwhile. */
     private static final int SUBQUERY_SHARE = 4;
 
@@ -202,7 +208,16 @@ public final class GroupHeads {
     private boolean hasTooManyRows() {
         boolean spills = !spilled.isEmpty() || isFull();
         return rowsSeen > ROWS_MANY * (runsSeen + LOOKED_AT)
-                || spills && (isWhole() || rowsSeen > SPILLED_ROWS_MANY * runsSeen);
+                || spills && (isWhole() || rowsSeen > SPILLED_ROWS_MANY * runsSeen && !endsSoon());
+    }
+
+    /**
+     * Whether shards give little more than the limit's rows: their blocks are best decoded once.
+     */
+    private boolean endsSoon() {
+        return tags.isEmpty()
+                && form.rowsMax() <= SPILLED_LIMIT_MAX
+                && rowsSeen <= LIMITS_READ_MAX * form.rowsMax();
     }
 
     /** Whether each group is all of a measurement: a large one is better read in time slices. */

@@ -58,7 +58,7 @@ public final class MeasurementRead {
     /** Null unless only some of the series that the condition picks are wanted. */
     private SeriesPredicate picked;
 
-    private Optional<List<String>> ranking = Optional.empty();
+    private Optional<ShardContent.Ranking> ranking = Optional.empty();
     private long seriesRowsMax = Long.MAX_VALUE;
 
     /**
@@ -228,13 +228,13 @@ public final class MeasurementRead {
         return copy(found, measurements);
     }
 
-    /**
-     * The same for a statement without tags to group by: its limit counts the rows of a
-     * measurement.
-     */
-    public MeasurementRead ranked(RowOrder order) {
+    /** The same for a statement whose limit counts the rows of each group of some tags. */
+    public MeasurementRead ranked(List<String> groupTags, RowOrder order) {
         MeasurementRead other = from(sources());
-        other.ranking = shardsCanLimit() ? order.tags() : Optional.empty();
+        other.ranking =
+                shardsCanLimit()
+                        ? Optional.of(new ShardContent.Ranking(groupTags, order.tags()))
+                        : Optional.empty();
         return other;
     }
 

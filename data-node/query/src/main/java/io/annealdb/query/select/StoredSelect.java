@@ -21,6 +21,7 @@ import io.annealdb.query.rows.MeasurementRead;
 import io.annealdb.query.rows.OrderedRows;
 import io.annealdb.query.rows.RowFetch;
 import io.annealdb.query.rows.RowOrder;
+import io.annealdb.query.rows.SeriesGroups;
 import io.annealdb.query.rows.TimeBatches;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -70,7 +71,7 @@ final class StoredSelect extends SelectRun {
                         MeasurementRead.each(reads, read -> read.showing(wanted, tags), context),
                         MeasurementRead::givesRows);
         boolean oneLimitedGroup = limitsMeasurements() && shown.size() == 1;
-        this.reads = oneLimitedGroup ? List.of(shown.get(0).ranked(RowOrder.of(bound))) : shown;
+        this.reads = oneLimitedGroup ? ranked(shown) : shown;
         this.plain = PlainColumns.of(bound);
         this.numeric = plain == null || within ? NumericSelect.of(bound).orElse(null) : null;
         this.stored = new StoredGroups(bound, this.context);
@@ -84,11 +85,16 @@ final class StoredSelect extends SelectRun {
 
     private List<MeasurementRead> together(GroupChoice choice) {
         List<MeasurementRead> together = MeasurementRead.together(choice.narrowed(reads));
-        if (reads.size() < 2 || !limitsMeasurements()) {
-            return together;
-        }
+        boolean areRanked = reads.size() < 2 && limitsMeasurements();
+        return areRanked || rowsMax == Long.MAX_VALUE || limitsSeries()
+                ? together
+                : ranked(together);
+    }
+
+    private List<MeasurementRead> ranked(List<MeasurementRead> some) {
+        List<String> groupTags = SeriesGroups.sortedDimensions(bound);
         RowOrder order = RowOrder.of(bound);
-        return Each.map(together, read -> read.ranked(order));
+        return Each.map(some, read -> read.ranked(groupTags, order));
     }
 
     /** Whether several measurements are read only until each has reached the LIMIT. */

@@ -74,9 +74,7 @@ final class RenewableScan implements ColumnStream {
                     lastSeries == null
                             ? view.parts(what, source.partsMax())
                             : view.partsAfter(what, lastSeries, lastTime, source.partsMax());
-            runs =
-                    source.rows(
-                            parts, what.filter().isPresent() && what.filteredRanking().isPresent());
+            runs = source.rows(parts, what.filter().isPresent() && what.ranksMeasurements());
         } catch (RuntimeException e) {
             closeView();
             throw e;

@@ -1,6 +1,7 @@
 package io.annealdb.storage.merge;
 
 import io.annealdb.points.Delete;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Stamp;
 import java.util.Arrays;
@@ -12,6 +13,11 @@ import java.util.List;
  * they are for an ascending merge, complemented for a descending one, so that keys always ascend.
  */
 public abstract class Run {
+    /** Values of a lane that is skipped; never changed. */
+    private static final long[] ZEROS = new long[MergedRows.ROWS_MAX];
+
+    private static final byte[][] EMPTY_TEXT = {{}};
+
     private final long minTime;
     private final long maxTime;
 
@@ -36,6 +42,9 @@ public abstract class Run {
 
     /** How many rows of a loaded run are not after the range: no other value is decoded. */
     private int decoded;
+
+    /** As {@link SeriesMerge#skipValues} takes them; set before it is opened. */
+    FieldType[] skipped;
 
     /** Whether the merge goes back in time; of a loaded run. */
     private boolean descending;
@@ -129,6 +138,12 @@ public abstract class Run {
     }
 
     private void decode(int place) {
+        FieldType type = skipped == null ? null : skipped[feed.lane(place)];
+        if (type != null) {
+            bits[place] = decoded <= ZEROS.length ? ZEROS : new long[decoded];
+            texts[place] = type == FieldType.STRING ? EMPTY_TEXT : null;
+            return;
+        }
         loadColumn(place, decoded);
         if (descending) {
             reverse(bits[place], decoded);
@@ -174,7 +189,7 @@ public abstract class Run {
     /** Loads times and values, and cuts them to {@code [from, to]}. */
     final void open(boolean ascending, long from, long to) {
         openTimes(ascending, from, to);
-        for (int place = 0; place < bits.length; place++) {
+        for (int place = 0; place < bits.length && at < size; place++) {
             decode(place);
         }
     }

@@ -2,6 +2,7 @@ package io.annealdb.storage.merge;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Delete;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,11 +55,22 @@ public final class SeriesMerge {
     private boolean withStamps;
 
     private Shortcut shortcut = Shortcut.NONE;
+    private FieldType[] skipped;
     private long from;
     private long to;
 
     public SeriesMerge(MergedRows out) {
         this.out = out;
+    }
+
+    /**
+     * From here on some lanes are filled with zeros or empty strings instead of being decoded, for
+     * a reader who only needs to know which rows have a value in them.
+     *
+     * @param types by lane, null for those that are decoded; null if all are
+     */
+    public void skipValues(FieldType[] types) {
+        skipped = types;
     }
 
     /** Begins a series of which every run is loaded. */
@@ -240,6 +252,7 @@ public final class SeriesMerge {
             boolean taken = shortcut != Shortcut.NONE && nextIsAlone() && shortcut.takes(run);
             pending.set(nextPending++, null);
             if (!taken) {
+                run.skipped = skipped;
                 run.openTimes(ascending, from, to);
                 if (run.at < run.size) {
                     return run;
@@ -260,6 +273,7 @@ public final class SeriesMerge {
         }
         Run run = pending.get(nextPending);
         pending.set(nextPending++, null);
+        run.skipped = skipped;
         run.open(ascending, from, to);
         if (run.at < run.size) {
             active.add(run);

@@ -15,7 +15,6 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
 import io.annealdb.proto.GroupTags;
-import io.annealdb.proto.RowRanking;
 import io.annealdb.proto.ScanFilterProto;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
@@ -53,8 +52,12 @@ final class ReadMessages {
         ScanRequest.Builder out = ScanRequest.newBuilder();
         boolean ofOne = scan.series().onlyMeasurement().isPresent();
         scan.ranking()
-                .map(ReadMessages::ranking)
-                .ifPresent(ofOne ? out::setRanking : out::setRankingByMeasurement);
+                .ifPresent(
+                        ranking ->
+                                RankingMessages.encode(
+                                        ranking,
+                                        ofOne ? out::setRanking : out::setRankingByMeasurement,
+                                        out::setGroupRanking));
         scan.filter().ifPresent(filter -> out.setFilter(encode(filter, ofOne)));
         scan.progress()
                 .flatMap(ScanProgress::groupTags)
@@ -78,17 +81,13 @@ final class ReadMessages {
                         .setCondition(UnsafeByteOperations.unsafeWrap(filter.picker().encode()))
                         .setRowsMax(limit(filter.rowsMax()));
         filter.ranking()
-                .map(ReadMessages::ranking)
-                .ifPresent(ofOne ? out::setRanking : out::setRankingByMeasurement);
+                .ifPresent(
+                        ranking ->
+                                RankingMessages.encode(
+                                        ranking,
+                                        ofOne ? out::setRanking : out::setRankingByMeasurement,
+                                        out::setGroupRanking));
         return out;
-    }
-
-    private static RowRanking ranking(List<String> tags) {
-        return RowRanking.newBuilder().addAllTags(tags).build();
-    }
-
-    private static Optional<List<String>> tags(boolean present, RowRanking ranking) {
-        return present ? Optional.of(ranking.getTagsList()) : Optional.empty();
     }
 
     private static long limit(long rowsMax) {
@@ -120,12 +119,7 @@ final class ReadMessages {
                         request.getAscending(),
                         rowsMax(request.getRowsMax()),
                         Each.map(request.getRangesList(), ReadMessages::decode),
-                        tags(request.hasRanking(), request.getRanking())
-                                .or(
-                                        () ->
-                                                tags(
-                                                        request.hasRankingByMeasurement(),
-                                                        request.getRankingByMeasurement())),
+                        RankingMessages.decode(request),
                         request.hasFilter() ? filter(request) : Optional.empty());
         Optional<List<String>> groupTags =
                 request.hasLimitByGroup()
@@ -143,12 +137,7 @@ final class ReadMessages {
                             ScanFilter.decode(
                                     sent.getCondition().toByteArray(), request.getFieldsList()),
                             rowsMax(sent.getRowsMax()),
-                            tags(sent.hasRanking(), sent.getRanking())
-                                    .or(
-                                            () ->
-                                                    tags(
-                                                            sent.hasRankingByMeasurement(),
-                                                            sent.getRankingByMeasurement()))));
+                            RankingMessages.decode(sent)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

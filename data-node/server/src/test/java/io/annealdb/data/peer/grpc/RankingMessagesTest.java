@@ -15,6 +15,10 @@ class RankingMessagesTest {
     private static final SeriesPredicate CPU = new SeriesPredicate.MeasurementIs("cpu");
 
     private static ScanRequest sent(SeriesPredicate series) {
+        return sent(series, ShardView.Ranking.byTags(List.of("host")));
+    }
+
+    private static ScanRequest sent(SeriesPredicate series, ShardView.Ranking ranking) {
         ShardView.Scan scan =
                 new ShardView.Scan(
                         series,
@@ -24,7 +28,7 @@ class RankingMessagesTest {
                         true,
                         3,
                         List.of(),
-                        Optional.of(List.of("host")),
+                        Optional.of(ranking),
                         Optional.empty());
         ScanRequest request = ReadMessages.encode(new ShardId(7), scan, false);
         assertThat(ReadMessages.decode(request)).isEqualTo(scan);
@@ -37,6 +41,18 @@ class RankingMessagesTest {
                         sent(new SeriesPredicate.All(List.of(CPU, new SeriesPredicate.Every())))
                                 .hasRanking())
                 .isTrue();
+    }
+
+    @Test
+    void theyDoNotSeeThatOfGroupsOrOneThatLeavesTiesOpen() {
+        for (ShardView.Ranking ranking :
+                List.of(
+                        new ShardView.Ranking(List.of("app"), Optional.of(List.of())),
+                        new ShardView.Ranking(List.of("app"), Optional.empty()),
+                        new ShardView.Ranking(List.of(), Optional.empty()))) {
+            ScanRequest request = sent(CPU, ranking);
+            assertThat(request.hasRanking() || request.hasRankingByMeasurement()).isFalse();
+        }
     }
 
     @Test

@@ -1,9 +1,6 @@
 package io.annealdb.storage.shard.read;
 
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.index.SeriesCatalog;
-import java.util.ArrayList;
 import java.util.List;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -22,9 +19,6 @@ final class AnsweredGroups {
 
     /** So many need not spare any: their groups may be the few that have no answer yet. */
     private static final int FREE_LOOKUPS = 4;
-
-    /** Names that differ in bytes which are not UTF-8 are different groups, but share postings. */
-    private static final int REPLACEMENT = 0xFFFD;
 
     private final SeriesCatalog catalog;
     private final List<String> tags;
@@ -75,17 +69,8 @@ final class AnsweredGroups {
         catalog.forEachKey(
                 group.clone(),
                 (key, number) -> {
-                    if (key.toString().indexOf(REPLACEMENT) < 0) {
-                        group.or(catalog.selectHeld(sameGroup(key), null));
-                    }
+                    group.or(GroupPostings.of(catalog, key, tags));
                 });
         return group;
-    }
-
-    private SeriesPredicate sameGroup(SeriesKey key) {
-        List<SeriesPredicate> parts = new ArrayList<>();
-        tags.forEach(tag -> parts.add(new SeriesPredicate.TagIs(tag, key.tag(tag))));
-        parts.add(new SeriesPredicate.MeasurementIs(key.measurement()));
-        return new SeriesPredicate.All(parts);
     }
 }

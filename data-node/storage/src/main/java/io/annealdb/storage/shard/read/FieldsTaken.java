@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
 import java.util.Arrays;
 
@@ -55,6 +56,15 @@ final class FieldsTaken implements RowSink {
     @Override
     public Edge edge() {
         return sink.edge();
+    }
+
+    @Override
+    public boolean hasNearerRows(SeriesKey series, long time) {
+        boolean answered = sink.hasNearerRows(series, time);
+        if (answered) {
+            Arrays.fill(taken, true);
+        }
+        return answered;
     }
 
     @Override

@@ -329,7 +329,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     @Override
     public List<Part> parts(Scan scan, int partsMax) {
         Scan needed =
-                scan.filteredRanking().isPresent()
+                scan.ranksMeasurements()
                         ? nearEdge(
                                 scan,
                                 scan.ascending(),
@@ -393,10 +393,22 @@ public final class LocalView extends IndexedNames implements ShardView {
             return List.of();
         }
         LanesByMeasurement lanes = lanes(scan, measurements(scan.series(), series));
-        int count = PartCount.of(scan, within, series, partsMax);
+        int count = PartCount.ranked(scan, series, partsMax);
+        boolean ranked = RankingGain.pays(scan, within, series, count, index.catalog());
+        count = ranked ? count : PartCount.of(scan, within, series, partsMax);
         List<Part> parts = new ArrayList<>(count);
         for (Candidates some : series.parts(count)) {
-            parts.add(new SnapshotPart(within, some, lanes, scan, progress));
+            parts.add(
+                    ranked
+                            ? new RankedPart(
+                                    within,
+                                    some,
+                                    series::key,
+                                    lanes,
+                                    scan,
+                                    index.scanKeyBytes(),
+                                    progress)
+                            : new SnapshotPart(within, some, lanes, scan, progress));
         }
         if (progress != null) {
             progress.start(lanes.measurements(), parts.size());

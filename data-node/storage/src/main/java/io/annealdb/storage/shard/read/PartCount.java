@@ -15,6 +15,9 @@ final class PartCount {
     /** The same where the first rows of all series are wanted: each part gives that many. */
     private static final int RANKED_MIN = 32_768;
 
+    /** Under a large limit such a part has so many series for each row that it gives. */
+    private static final int RANKED_SERIES_A_ROW = 3;
+
     /**
      * Parts among which the first rows that meet a filter are searched: all may have to be read.
      */
@@ -43,12 +46,16 @@ final class PartCount {
         return (int) Math.min(count, Math.max(ENOUGH_PARTS, bytes / PART_BYTES));
     }
 
+    /** The same of a {@link RankedScan}. */
+    static int ranked(ShardView.Scan scan, Candidates series, int partsMax) {
+        int searching =
+                scan.filter().isPresent() ? Math.min(bySeries(scan, series), FILTERED_PARTS) : 1;
+        long byLimit = series.size() / RANKED_SERIES_A_ROW / scan.filteredRowsMax();
+        int count = (int) Math.min(series.size() / RANKED_MIN, byLimit);
+        return Math.max(1, Math.min(partsMax, Math.max(searching, count)));
+    }
+
     private static int bySeries(ShardView.Scan scan, Candidates series) {
-        int plain = series.size() / (scan.rowsMax() == 1 ? SINGLE_ROWS_MIN : SERIES_MIN);
-        if (!RankedScan.isWorthIt(scan, series)) {
-            return plain;
-        }
-        int searching = scan.filter().isPresent() ? Math.min(plain, FILTERED_PARTS) : 1;
-        return Math.max(searching, series.size() / RANKED_MIN);
+        return series.size() / (scan.rowsMax() == 1 ? SINGLE_ROWS_MIN : SERIES_MIN);
     }
 }

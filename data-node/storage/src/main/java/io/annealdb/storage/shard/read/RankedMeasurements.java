@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The first rows of each of several measurements, as scans that follow one another: a {@link
@@ -26,6 +27,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
 
     private final Snapshot snapshot;
     private final Candidates all;
+    private final IntFunction<SeriesKey> keys;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
     private final PeekingIterator<Candidate> series;
@@ -33,14 +35,14 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     private final SeriesPlaces places;
     private boolean givenUp;
 
-    RankedMeasurements(
-            Snapshot snapshot, Candidates all, LanesByMeasurement lanesOf, ShardView.Scan scan) {
-        this.snapshot = snapshot;
-        this.all = all;
-        this.lanesOf = lanesOf;
-        this.scan = scan;
+    RankedMeasurements(RankedPart part) {
+        this.snapshot = part.snapshot();
+        this.all = part.series();
+        this.keys = part.keys();
+        this.lanesOf = part.lanesOf();
+        this.scan = part.scan();
         this.series = Iterators.peekingIterator(all.iterator());
-        this.ranked = new RankedScan(snapshot, lanesOf, scan);
+        this.ranked = new RankedScan(part);
         this.places = SeriesPlaces.of(snapshot, all);
     }
 
@@ -90,10 +92,18 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     }
 
     private Iterator<SeriesColumns> firstRows(SeriesKey first, Iterator<Candidate> measurement) {
-        return ranked.firstRows(measurement, places).orElseGet(() -> allFrom(first));
+        RankedScan.Result result = ranked.rank(measurement, places);
+        if (result.needed().isEmpty()) {
+            return allFrom(first);
+        }
+        NeededRows needed = result.needed().get();
+        SnapshotScan rows =
+                new SnapshotScan(snapshot, needed.listed(keys), lanesOf, result.narrowed());
+        rows.limitTo(needed);
+        return rows;
     }
 
-    /** Few rows meet the filter: the other measurements are not ranked either. */
+    /** Ranking was given up: the other measurements are not ranked either. */
     private Iterator<SeriesColumns> allFrom(SeriesKey first) {
         givenUp = true;
         return Iterators.filter(

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The lanes of a scan of one measurement: for each field asked for the type that reads take, and
@@ -36,8 +37,13 @@ final class ScanLanes {
     /** What the scan wants of the numbers in some fields. */
     final LaneRanges ranges;
 
-    private ScanLanes(Shape.Column[] lanes, int[][] lanesOf, LaneRanges ranges) {
+    /** Of the fields that the scan only counts, as {@link #typesOf}; null if there are none. */
+    private final FieldType[] counted;
+
+    private ScanLanes(
+            Shape.Column[] lanes, int[][] lanesOf, LaneRanges ranges, Set<String> onlyCounted) {
         this.lanes = lanes;
+        this.counted = onlyCounted.isEmpty() ? null : typesOf(onlyCounted::contains);
         this.lanesOf = lanesOf;
         this.fieldsOf = fieldsOf(lanes.length, lanesOf);
         this.allMissing = new SeriesColumns.Column[lanesOf.length];
@@ -62,7 +68,11 @@ final class ScanLanes {
             }
         }
         Shape.Column[] all = lanes.keySet().toArray(Shape.Column[]::new);
-        return new ScanLanes(all, lanesOf, new LaneRanges(scan.ranges(), fields, all, lanesOf));
+        return new ScanLanes(
+                all,
+                lanesOf,
+                new LaneRanges(scan.ranges(), fields, all, lanesOf),
+                scan.onlyCounted());
     }
 
     private static int[][] fieldsOf(int lanes, int[][] lanesOf) {
@@ -85,6 +95,18 @@ final class ScanLanes {
             }
         }
         return taken;
+    }
+
+    /** By lane: its type if it is of one of some fields, else null. */
+    FieldType[] typesOf(Predicate<String> fields) {
+        return Arrays.stream(lanes)
+                .map(lane -> fields.test(lane.name()) ? lane.type() : null)
+                .toArray(FieldType[]::new);
+    }
+
+    /** Has a reader decode no values that the scan only counts. */
+    void skipCounted(SeriesReader reader) {
+        reader.skipValues(counted);
     }
 
     /** Whether a field has several lanes, of which one counts in each row. */

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import com.google.common.collect.Range;
 import io.annealdb.points.Delete;
+import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.storage.ShardView;
@@ -92,6 +93,11 @@ public final class SeriesReader {
     /** For a snapshot of one file: as if it did not have these blocks. */
     public void leaveOut(BitSet blocks) {
         leftOut = blocks;
+    }
+
+    /** As {@link SeriesMerge#skipValues}. */
+    void skipValues(FieldType[] types) {
+        merge.skipValues(types);
     }
 
     public MergedRows rows() {

@@ -146,6 +146,12 @@ final class ShardProgress {
             note(RowTally.entry(id, ALL));
         }
 
+        void answered(RoaringBitmap series) {
+            synchronized (ShardProgress.this) {
+                answered.or(series);
+            }
+        }
+
         /** A series has fewer rows here than the limit, and at least one. */
         void partlyAnswered(int id, long rows) {
             note(RowTally.entry(id, rows));

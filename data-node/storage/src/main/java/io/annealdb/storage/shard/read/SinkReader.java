@@ -28,7 +28,8 @@ final class SinkReader {
     private final SeriesReader.Wanted wanted;
     private final SeriesPlaces places;
     private final SeriesReader reader;
-    private final BlockEdges edges; // null if no edge is wanted
+    private final BlockEdges edges; // null if no edge is wanted, as the next
+    private final SeriesBounds bounds;
 
     SinkReader(Snapshot snapshot, Candidates series, ShardView.Scan scan, RowSink sink) {
         this.snapshot = snapshot;
@@ -39,18 +40,14 @@ final class SinkReader {
         this.wanted = SeriesReader.Wanted.of(scan);
         this.places = SeriesPlaces.of(snapshot, series);
         this.reader = new SeriesReader(snapshot, true, ColumnArrays.usedAgain(), places);
+        SeriesReader.Wanted fromEdge =
+                new SeriesReader.Wanted(
+                        scan.minTime(), scan.maxTime(), edge == RowSink.Edge.FIRST, false);
         this.edges =
                 edge == RowSink.Edge.NONE
                         ? null
-                        : new BlockEdges(
-                                snapshot,
-                                new SeriesReader.Wanted(
-                                        scan.minTime(),
-                                        scan.maxTime(),
-                                        edge == RowSink.Edge.FIRST,
-                                        false),
-                                places,
-                                reader);
+                        : new BlockEdges(snapshot, fromEdge, places, reader);
+        this.bounds = edges == null ? null : new SeriesBounds(snapshot, places, fromEdge);
     }
 
     /** In the order in which they are to be read. */
@@ -84,6 +81,11 @@ final class SinkReader {
             return false;
         }
         SeriesColumns row = edges.first(series, lanes);
+        if (row == null
+                && bounds.find(series.id())
+                && sink.hasNearerRows(series.key(), bounds.time())) {
+            return true;
+        }
         row = row != null ? row : edges.read(series, lanes);
         return row != null && sink.takesEdge(row);
     }
@@ -126,6 +128,7 @@ final class SinkReader {
             List<Run> runs,
             List<Delete> deletes,
             boolean summaries) {
+        lanes.skipCounted(reader);
         reader.start(
                 lanes.lanes,
                 runs,

@@ -30,9 +30,6 @@ final class SnapshotPart implements ShardView.Part {
 
     @Override
     public Iterator<SeriesColumns> rows() {
-        if (RankedScan.isWorthIt(scan, series)) {
-            return RankedScan.rows(snapshot, series, lanesOf, scan);
-        }
         SnapshotScan rows = new SnapshotScan(snapshot, series, lanesOf, scan);
         return progress == null ? rows : rows.reportingTo(progress.part());
     }

@@ -29,7 +29,9 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private final SeriesReader reader;
     private final BlockEdges edges; // of scans that want one row of each series; else null
     private ShardProgress.Part progress; // null without one, and at the end
+    private NeededRows needed; // null where each series has the scan's limit
     private Candidate current;
+    private long limit; // of the current series
     private ScanLanes lanes;
     private SeriesColumns next;
     private long given; // rows of the current series
@@ -62,13 +64,18 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
         return this;
     }
 
+    /** Has it give these rows alone; before the first. */
+    void limitTo(NeededRows rows) {
+        needed = rows;
+    }
+
     @Override
     public boolean hasNext() {
         while (next == null) {
             SeriesColumns run = null;
-            if (current != null && given < rowsMax) {
-                long needed = Math.max(rowsMax - given, picker == null ? 0 : FILTERED_MIN);
-                run = lanes.next(current.key(), reader, scan.ascending(), needed);
+            if (current != null && given < limit) {
+                long rows = Math.max(limit - given, picker == null ? 0 : FILTERED_MIN);
+                run = lanes.next(current.key(), reader, scan.ascending(), rows);
             }
             if (run != null) {
                 take(run);
@@ -80,7 +87,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     }
 
     private void take(SeriesColumns run) {
-        SeriesColumns picked = picker == null ? run.first(rowsMax - given) : picker.pick(run);
+        SeriesColumns picked = picker == null ? run.first(limit - given) : picker.pick(run);
         given += picker == null ? run.size() : picker.countToLimit(picked);
         leftOut += run.size();
         if (picked.size() > 0 || leftOut >= LEFT_OUT_MAX) {
@@ -101,10 +108,12 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
             current = series.next();
             places.find(current.id());
             lanes = lanesOf.of(current.key());
-            if (!lanes.isEmpty()) {
+            limit = needed == null ? rowsMax : needed.of(current.id());
+            if (limit > 0 && !lanes.isEmpty()) {
                 if (edges != null && takeEdge()) {
                     return true;
                 }
+                lanes.skipCounted(reader);
                 reader.start(
                         lanes.lanes,
                         current.key(),

@@ -170,7 +170,7 @@ class ShortLivedSeriesTest {
                         ascending,
                         limit,
                         List.of(),
-                        Optional.of(List.of()),
+                        Optional.of(ShardView.Ranking.byTags(List.of())),
                         Optional.empty());
         var order = Map.Entry.<SeriesKey, Long>comparingByValue().thenComparing(Map.Entry::getKey);
 
@@ -198,7 +198,8 @@ class ShortLivedSeriesTest {
                         throw new AssertionError("it is not sent");
                     }
                 };
-        var filter = new ShardView.Filter(rare, 10, Optional.of(List.of()));
+        var filter =
+                new ShardView.Filter(rare, 10, Optional.of(ShardView.Ranking.byTags(List.of())));
         var scan =
                 new ShardView.Scan(
                         ALL,

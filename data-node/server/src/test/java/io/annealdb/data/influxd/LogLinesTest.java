@@ -93,6 +93,7 @@ class LogLinesTest {
                     first(message)             | FROM log WHERE time > 10m GROUP BY app
                     last(message), last(level) | FROM log GROUP BY app
                     last(message)              | FROM log WHERE level = 'error' GROUP BY app
+                    last(message)              | FROM log WHERE time < 100m GROUP BY app
                     first(pid)                 | FROM log WHERE level = 'error'
                     count(message), count(pid) | FROM log WHERE time >= 0 AND time < 3h GROUP BY time(7m), app
                     count(message)             | FROM log WHERE level = 'error' AND pid > 9 GROUP BY app

@@ -18,7 +18,9 @@ final class RowTimes {
     private final SeriesReader reader;
     private Candidate series;
     private ScanLanes lanes;
+    private boolean ascending;
     private long leftOut;
+    private long lastTime;
 
     RowTimes(Snapshot snapshot, ShardView.Scan scan) {
         this.scan = scan;
@@ -34,6 +36,7 @@ final class RowTimes {
     /** Begins a series. */
     void start(Candidate next, ScanLanes ofSeries, SeriesReader.Wanted wanted) {
         series = next;
+        ascending = wanted.ascending();
         if (lanes != ofSeries) {
             lanes = ofSeries;
             reader.skipValues(lanes.typesOf(field -> !isTested(field)));
@@ -51,12 +54,13 @@ final class RowTimes {
         if (picker == null && scan.ranges().isEmpty()) {
             return nextOfAll();
         }
-        SeriesColumns run = lanes.next(series.key(), reader, scan.ascending(), scan.rowsMax());
+        SeriesColumns run = lanes.next(series.key(), reader, ascending, scan.rowsMax());
         if (run == null) {
             return null;
         }
         SeriesColumns picked = picker == null ? run : picker.pick(run);
         leftOut += run.size() - picked.size();
+        lastTime = run.times()[run.size() - 1];
         return picked.times();
     }
 
@@ -64,11 +68,16 @@ final class RowTimes {
         reader.step();
         Run alone = reader.nextAlone();
         if (alone != null) {
-            return alone.times(scan.ascending());
+            return alone.times(ascending);
         }
         return reader.next(scan.rowsMax())
                 ? Arrays.copyOf(reader.rows().times(), reader.rows().size())
                 : null;
+    }
+
+    /** Of the last row that the filter has looked at. */
+    long lastTime() {
+        return lastTime;
     }
 
     /** How many rows the filter has left out, of all series. */

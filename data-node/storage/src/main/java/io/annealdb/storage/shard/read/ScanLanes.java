@@ -33,6 +33,7 @@ final class ScanLanes {
     private final SeriesColumns.Column[] allMissing;
     private final boolean plain;
     private final boolean casts;
+    private final boolean texts;
 
     /** What the scan wants of the numbers in some fields. */
     final LaneRanges ranges;
@@ -50,6 +51,8 @@ final class ScanLanes {
         Arrays.fill(allMissing, SeriesColumns.Column.MISSING);
         this.ranges = ranges;
         this.plain = plain();
+        this.texts =
+                !plain && Arrays.stream(lanes).anyMatch(lane -> lane.type() == FieldType.STRING);
         this.casts = !plain && Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
     }
 
@@ -112,6 +115,15 @@ final class ScanLanes {
     /** Whether a field has several lanes, of which one counts in each row. */
     boolean casts() {
         return casts;
+    }
+
+    boolean hasTexts() {
+        return texts;
+    }
+
+    /** Whether one of some fields has strings. */
+    boolean hasTexts(Predicate<String> fields) {
+        return texts && Arrays.asList(typesOf(fields)).contains(FieldType.STRING);
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import io.annealdb.points.Delete;
 import io.annealdb.points.RowSink;
@@ -14,6 +15,7 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads series into a {@link RowSink}, each in the cheapest way that the sink takes: by the
@@ -28,8 +30,8 @@ final class SinkReader {
     private final SeriesReader.Wanted wanted;
     private final SeriesPlaces places;
     private final SeriesReader reader;
-    private final BlockEdges edges; // null if no edge is wanted, as the next
-    private final SeriesBounds bounds;
+    private final BlockEdges edges; // null if no edge is wanted
+    private final Supplier<OutdoneSeries> outdone;
 
     SinkReader(Snapshot snapshot, Candidates series, ShardView.Scan scan, RowSink sink) {
         this.snapshot = snapshot;
@@ -47,7 +49,8 @@ final class SinkReader {
                 edge == RowSink.Edge.NONE
                         ? null
                         : new BlockEdges(snapshot, fromEdge, places, reader);
-        this.bounds = edges == null ? null : new SeriesBounds(snapshot, places, fromEdge);
+        this.outdone =
+                Suppliers.memoize(() -> new OutdoneSeries(snapshot, scan, places, fromEdge, sink));
     }
 
     /** In the order in which they are to be read. */
@@ -81,13 +84,16 @@ final class SinkReader {
             return false;
         }
         SeriesColumns row = edges.first(series, lanes);
-        if (row == null
-                && bounds.find(series.id())
-                && sink.hasNearerRows(series.key(), bounds.time())) {
+        if (row == null && isOutdone(series, lanes)) {
             return true;
         }
         row = row != null ? row : edges.read(series, lanes);
         return row != null && sink.takesEdge(row);
+    }
+
+    /** Asked only where strings are to be decoded: numbers cost hardly more than the question. */
+    private boolean isOutdone(Candidate series, ScanLanes lanes) {
+        return lanes.hasTexts() && outdone.get().has(series, lanes);
     }
 
     private void readRuns(Candidate series, ScanLanes lanes) {

@@ -23,6 +23,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
     private final RowPicker picker; // null without a filter
+    private final ProbedRows filtered; // the same
     private final long rowsMax;
     private final SeriesReader.Wanted wanted;
     private final SeriesPlaces places;
@@ -35,7 +36,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
     private ScanLanes lanes;
     private SeriesColumns next;
     private long given; // rows of the current series
-    private int leftOut; // by the filter, since a run was given
+    private long leftOut; // by the filter, since a run was given
 
     SnapshotScan(
             Snapshot snapshot, Candidates series, LanesByMeasurement lanesOf, ShardView.Scan scan) {
@@ -50,6 +51,7 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         true,
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
+        this.filtered = picker == null ? null : new ProbedRows(snapshot, scan, reader);
         this.wanted = SeriesReader.Wanted.of(scan);
         this.series = rowsMax == 1 ? series.iterator() : reader.readingAhead(series, wanted);
         this.edges =
@@ -74,8 +76,10 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
         while (next == null) {
             SeriesColumns run = null;
             if (current != null && given < limit) {
-                long rows = Math.max(limit - given, picker == null ? 0 : FILTERED_MIN);
-                run = lanes.next(current.key(), reader, scan.ascending(), rows);
+                run =
+                        picker == null
+                                ? lanes.next(current.key(), reader, scan.ascending(), limit - given)
+                                : filtered.next(Math.max(limit - given, FILTERED_MIN));
             }
             if (run != null) {
                 take(run);
@@ -90,6 +94,10 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
         SeriesColumns picked = picker == null ? run.first(limit - given) : picker.pick(run);
         given += picker == null ? run.size() : picker.countToLimit(picked);
         leftOut += run.size();
+        if (filtered != null) {
+            leftOut += filtered.takeLeftOut();
+            filtered.picked(run, picked.size() > 0);
+        }
         if (picked.size() > 0 || leftOut >= LEFT_OUT_MAX) {
             next = picked.size() > 0 ? picked : run.rows(new int[] {run.size() - 1}, 1);
             leftOut = 0;
@@ -110,16 +118,17 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
             lanes = lanesOf.of(current.key());
             limit = needed == null ? rowsMax : needed.of(current.id());
             if (limit > 0 && !lanes.isEmpty()) {
-                if (edges != null && takeEdge()) {
-                    return true;
+                if (filtered != null) {
+                    filtered.start(current, lanes);
+                } else if (edges == null || !takeEdge()) {
+                    lanes.skipCounted(reader);
+                    reader.start(
+                            lanes.lanes,
+                            current.key(),
+                            current.id(),
+                            wanted,
+                            lanes.ranges.leavingOut());
                 }
-                lanes.skipCounted(reader);
-                reader.start(
-                        lanes.lanes,
-                        current.key(),
-                        current.id(),
-                        wanted,
-                        lanes.ranges.leavingOut());
                 return true;
             }
         }

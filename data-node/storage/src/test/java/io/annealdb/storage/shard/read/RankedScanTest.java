@@ -132,11 +132,12 @@ class RankedScanTest {
                                 Optional.of(List.of("none", "rack")))
                         .get(random.nextInt(3));
         Ranking ranking = new Ranking(random.nextBoolean() ? BY_APP : List.of(), ties);
-        Multiples picker = random.nextBoolean() ? new Multiples(3) : null;
+        Multiples picker =
+                random.nextBoolean() ? new Multiples(random.nextBoolean() ? 3 : 97) : null;
         List<Row> expected = read(fixture.shard, all);
         if (picker != null) {
             expected.removeIf(
-                    row -> !(row.values.get(0) instanceof Long number && number % 3 == 0));
+                    row -> !(row.values.get(0) instanceof Long number && number % picker.of == 0));
         }
         Comparator<Row> order = order(ranking, all.ascending());
         Set<Row> needed = new HashSet<>();
@@ -145,10 +146,12 @@ class RankedScanTest {
             Row last = group.get(Math.min(limit, group.size()) - 1);
             group.stream().filter(row -> order.compare(row, last) <= 0).forEach(needed::add);
         }
-        Set<Row> given = new HashSet<>(read(fixture.shard, ranked(all, limit, ranking, picker)));
+        List<Row> rows = read(fixture.shard, ranked(all, limit, ranking, picker));
+        Set<Row> given = new HashSet<>(rows);
 
         assertThat(given.containsAll(needed)).as("%d of %s", limit, ranking).isTrue();
         assertThat(new HashSet<>(expected).containsAll(given)).isTrue();
+        assertThat(rows).hasSameSizeAs(given);
     }
 
     private static Map<String, List<Row>> groups(List<Row> rows, Ranking ranking) {
@@ -201,6 +204,33 @@ class RankedScanTest {
         assertThat(given).contains("text 19999", "text 19992", "text 19985").hasSizeLessThan(7);
         assertThat(picker.texts.remove("")).isTrue();
         assertThat(picker.texts).isSubsetOf(given);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSearchForRareRowsDecodesFewOtherTexts(boolean ascending) throws IOException {
+        storeInTurn(fixture.shard, 4, 40_000, 0);
+        Multiples rare = new Multiples(150_001);
+        Scan search =
+                new Scan(
+                        LOG,
+                        FIELDS,
+                        1,
+                        Long.MAX_VALUE,
+                        ascending,
+                        Long.MAX_VALUE,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(new Filter(rare, Long.MAX_VALUE, Optional.empty())));
+
+        List<Row> given = read(fixture.shard, search);
+
+        assertThat(given)
+                .as("the row, and some that show that the scan goes on")
+                .hasSizeBetween(2, 3)
+                .allMatch(row -> row.values.equals(List.of(row.time, "text " + row.time)))
+                .anyMatch(row -> row.time == 150_001);
+        assertThat(rare.texts).hasSizeLessThan(10_000);
     }
 
     @Test

@@ -58,6 +58,23 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
             return new Column(type, bits, present, Arrays.copyOf(own, count));
         }
 
+        /** Of its table, or of a copy that shares only the strings of neighbouring rows. */
+        private long textBytes(int rows) {
+            long table = 0;
+            for (byte[] text : texts) {
+                table += text == null ? 0 : OBJECT_BYTES + text.length;
+            }
+            long copy = 0;
+            long last = -1;
+            for (int row = 0; row < rows && texts.length < rows; row++) {
+                if (has(row) && bits[row] != last) {
+                    last = bits[row];
+                    copy += OBJECT_BYTES + texts[(int) last].length;
+                }
+            }
+            return Math.max(table, copy);
+        }
+
         public FieldValue value(int row) {
             return switch (type) {
                 case FLOAT -> new FieldValue.FloatValue(Double.longBitsToDouble(bits[row]));
@@ -70,18 +87,14 @@ public record SeriesColumns(SeriesKey series, long[] times, Column[] columns) {
         }
     }
 
-    /** What it takes, about. */
+    /** What it takes, about: here, or on a node that it is sent to. */
     public long heapBytes() {
         long bytes = series.heapBytes() + 3 * OBJECT_BYTES + 8L * size();
         for (Column column : columns) {
             if (column.type() != null) {
                 bytes += 2 * OBJECT_BYTES + 8L * size();
                 bytes += column.present() == null ? 0 : size();
-                if (column.texts() != null) {
-                    for (byte[] text : column.texts()) {
-                        bytes += text == null ? 0 : OBJECT_BYTES + text.length;
-                    }
-                }
+                bytes += column.texts() == null ? 0 : column.textBytes(size());
             }
         }
         return bytes;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.RandomRows;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ColumnsCodecTest {
@@ -84,5 +86,18 @@ class ColumnsCodecTest {
                 Damage.refusesEveryOtherLength(bytes, ColumnsCodec::decode);
             }
         }
+    }
+
+    @Test
+    void theHeapOfARunIsAboutThatOfItsCopyOnAnotherNode() {
+        long[] times = LongStream.range(0, 1_000).toArray();
+        long[] bits = LongStream.range(0, 1_000).map(row -> row / 2 % 2).toArray();
+        byte[][] texts = {new byte[500], new byte[1_500]};
+        SeriesColumns.Column[] columns = {
+            new SeriesColumns.Column(FieldType.STRING, bits, null, texts)
+        };
+        SeriesColumns run = new SeriesColumns(SeriesKey.ofCanonical("m"), times, columns);
+
+        assertThat(run.heapBytes()).isBetween(500_000L, 550_000L);
     }
 }

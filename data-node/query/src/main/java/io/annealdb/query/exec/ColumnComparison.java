@@ -8,6 +8,7 @@ import io.annealdb.query.plan.Arithmetic;
 import io.annealdb.query.plan.ColumnArithmetic;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.Predicate;
 
 /**
  * Picks those of some rows in which a comparison holds. It does not where a side has no value, or
@@ -87,6 +88,10 @@ final class ColumnComparison {
     }
 
     private static void keepTexts(Column left, boolean equal, Column right, long[] words) {
+        if (right.texts().length == 1 && repeats(left, words)) {
+            keepByTable(left, text -> Arrays.equals(text, right.texts()[0]) == equal, words);
+            return;
+        }
         for (int word = 0; word < words.length; word++) {
             long kept = 0;
             for (long rest = words[word]; rest != 0; rest &= rest - 1) {
@@ -97,11 +102,42 @@ final class ColumnComparison {
         }
     }
 
+    /** Whether a column has far fewer strings than there are rows to be tried. */
+    private static boolean repeats(Column column, long[] words) {
+        int rows = 0;
+        for (long word : words) {
+            rows += Long.bitCount(word);
+        }
+        return column.texts().length <= rows / 2;
+    }
+
+    /** Tries each string once; all the rows have a value. */
+    private static void keepByTable(Column column, Predicate<byte[]> test, long[] words) {
+        byte[][] texts = column.texts();
+        long[] holds = new long[texts.length];
+        Arrays.setAll(holds, index -> bit(texts[index] != null && test.test(texts[index])));
+        long[] bits = column.bits();
+        for (int word = 0; word < words.length; word++) {
+            long kept = 0;
+            for (long rest = words[word]; rest != 0; rest &= rest - 1) {
+                int row = firstRow(word, rest);
+                kept |= holds[(int) bits[row]] << row;
+            }
+            words[word] = kept;
+        }
+    }
+
     /** A string that repeats from row to row, as a status does, is tried once. */
     static BitSet matching(Column column, TextPattern pattern, boolean wanted, BitSet among) {
         BitSet kept = new BitSet(among.length());
         if (column.type() != FieldType.STRING) {
             return kept;
+        }
+        long[] words = among.toLongArray();
+        if (repeats(column, words)) {
+            keepPresent(column, words);
+            keepByTable(column, text -> pattern.find(text) == wanted, words);
+            return BitSet.valueOf(words);
         }
         byte[] tried = null;
         boolean holds = false;

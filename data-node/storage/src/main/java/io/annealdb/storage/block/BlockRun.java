@@ -31,6 +31,11 @@ final class BlockRun extends Run {
     }
 
     @Override
+    protected boolean hasFewTexts() {
+        return true; // a ShapeBuffer ends its block after 1 MiB of them
+    }
+
+    @Override
     protected Object source() {
         return file;
     }

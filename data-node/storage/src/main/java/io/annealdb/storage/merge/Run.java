@@ -137,6 +137,18 @@ public abstract class Run {
         return left(bits[place]);
     }
 
+    /** The strings that the {@link #values} of a lane number; null for other types. */
+    public final byte[][] texts(int lane) {
+        return texts[feed.placeOf(lane)];
+    }
+
+    /**
+     * Whether it numbers only its own strings, and these are about as few as a merged piece has.
+     */
+    protected boolean hasFewTexts() {
+        return false;
+    }
+
     private void decode(int place) {
         FieldType type = skipped == null ? null : skipped[feed.lane(place)];
         if (type != null) {

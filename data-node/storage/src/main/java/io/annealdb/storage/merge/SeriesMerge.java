@@ -237,16 +237,18 @@ public final class SeriesMerge {
      * rows are what a merge would give. Its times are loaded and cut to the range, and it is passed
      * over here.
      *
+     * @param withTexts whether its strings are wanted
      * @return null if {@link #next} is to be asked: rows must be merged, or nothing is left
      */
-    public Run nextAlone() {
+    public Run nextAlone(boolean withTexts) {
         if (withStamps || !active.isEmpty()) {
             return null;
         }
         while (nextPending < pending.size()) {
             Run run = pending.get(nextPending);
             boolean gathered = run.rows() < ALONE_ROWS_MIN && nextPending + 1 < pending.size();
-            if (gathered || run.rows() > MergedRows.ROWS_MAX || !meetsNone(run)) {
+            boolean large = run.rows() > MergedRows.ROWS_MAX || withTexts && !run.hasFewTexts();
+            if (gathered || large || !meetsNone(run)) {
                 return null;
             }
             boolean taken = shortcut != Shortcut.NONE && nextIsAlone() && shortcut.takes(run);

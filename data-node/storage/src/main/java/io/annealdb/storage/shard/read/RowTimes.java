@@ -66,7 +66,7 @@ final class RowTimes {
 
     private long[] nextOfAll() {
         reader.step();
-        Run alone = reader.nextAlone();
+        Run alone = reader.nextAlone(false);
         if (alone != null) {
             return alone.times(ascending);
         }

@@ -31,7 +31,6 @@ final class ScanLanes {
     private final int[][] fieldsOf;
 
     private final SeriesColumns.Column[] allMissing;
-    private final boolean plain;
     private final boolean casts;
     private final boolean texts;
 
@@ -50,10 +49,8 @@ final class ScanLanes {
         this.allMissing = new SeriesColumns.Column[lanesOf.length];
         Arrays.fill(allMissing, SeriesColumns.Column.MISSING);
         this.ranges = ranges;
-        this.plain = plain();
-        this.texts =
-                !plain && Arrays.stream(lanes).anyMatch(lane -> lane.type() == FieldType.STRING);
-        this.casts = !plain && Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
+        this.texts = Arrays.stream(lanes).anyMatch(lane -> lane.type() == FieldType.STRING);
+        this.casts = Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
     }
 
     static ScanLanes of(ShardView.Scan scan, Map<String, Set<FieldType>> types) {
@@ -182,33 +179,20 @@ final class ScanLanes {
     }
 
     /**
-     * Whether columns can be taken from a run as they are: no field needs a cast, or has strings.
-     */
-    private boolean plain() {
-        for (int[] sources : lanesOf) {
-            if (sources.length > 1
-                    || sources.length == 1 && lanes[sources[0]].type() == FieldType.STRING) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /**
      * The next piece of the series that a reader is at; null at its end.
      *
      * @param rowsMax behind which no more are needed
      */
     SeriesColumns next(SeriesKey series, SeriesReader reader, boolean ascending, long rowsMax) {
         reader.step();
-        Run alone = plain ? reader.nextAlone() : null;
+        Run alone = casts ? null : reader.nextAlone(texts);
         while (alone != null) {
             SeriesColumns wanted = columns(series, alone, ascending);
             if (wanted.size() > 0) {
                 return wanted;
             }
             reader.step();
-            alone = reader.nextAlone();
+            alone = reader.nextAlone(texts);
         }
         return reader.next(rowsMax) ? columns(series, reader.rows()) : null;
     }
@@ -222,10 +206,13 @@ final class ScanLanes {
             int lane = run.feed().lane(place);
             for (int field : fieldsOf[lane]) {
                 long[] bits = picked(run.values(lane), picked);
-                columns[field] = new SeriesColumns.Column(lanes[lane].type(), bits, null, null);
+                columns[field] =
+                        new SeriesColumns.Column(lanes[lane].type(), bits, null, run.texts(lane));
             }
         }
-        return new SeriesColumns(series, times, columns);
+        SeriesColumns rows = new SeriesColumns(series, times, columns);
+        // A copy of few rows does not keep the other strings of their block on the heap.
+        return texts && times.length < run.rows() / 2 ? rows.between(0, times.length) : rows;
     }
 
     /** Whether the rows that {@link #next} gives are always copies. */

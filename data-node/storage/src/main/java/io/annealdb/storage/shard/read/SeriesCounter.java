@@ -55,7 +55,7 @@ final class SeriesCounter {
     }
 
     private boolean addNext() {
-        Run alone = reader.nextAlone();
+        Run alone = reader.nextAlone(false);
         if (alone != null) {
             long[] times = alone.times(true);
             addTimes(times, times.length);

@@ -114,8 +114,8 @@ public final class SeriesReader {
     }
 
     /** As {@link SeriesMerge#nextAlone}. */
-    Run nextAlone() {
-        return merge.nextAlone();
+    Run nextAlone(boolean withTexts) {
+        return merge.nextAlone(withTexts);
     }
 
     /** Begins a series with all its fields, without what deletes hide. */

@@ -6,6 +6,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.repair.compare.ShardReplica;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
@@ -51,7 +52,10 @@ public final class HopSuccessors implements Closeable {
         this.idleMax = idleMax;
     }
 
-    /** Answers a question; the replica is looked at only if no comparison is under way. */
+    /**
+     * Answers a question; the replica is looked at only if no comparison is under way. A failure
+     * ends the comparison: its replica may have been closed, and another be in its place.
+     */
     public byte[] answer(
             NodeId source, String repairId, ShardId shard, ShardReplica replica, byte[] question)
             throws IOException {
@@ -65,13 +69,21 @@ public final class HopSuccessors implements Closeable {
                 closeBeyondMax(repairId);
             }
         }
+        boolean failed = true;
         try {
             synchronized (mine) {
-                return mine.successor.answer(question);
+                byte[] answer = mine.successor.answer(question);
+                failed = false;
+                return answer;
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         } finally {
             synchronized (open) {
                 mine.answering--;
+                if (failed) {
+                    closeIf((any, each) -> each == mine);
+                }
             }
         }
     }

@@ -1,13 +1,16 @@
 package io.annealdb.repair.hop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
+import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.AnswerCodec;
 import io.annealdb.repair.message.Cell;
@@ -17,6 +20,7 @@ import io.annealdb.repair.message.LeafRef;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.message.QuestionCodec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,25 @@ class HopSuccessorsTest {
         compare();
         compare();
         assertThat(replica.openSnapshots()).isEqualTo(1);
+    }
+
+    @Test
+    void aReplicaThatWasClosedFailsOnceAndIsReplaced() {
+        IOException closed = new IOException("shard 7 is closed");
+        ShardReplica gone =
+                Reflection.newProxy(
+                        ShardReplica.class,
+                        (proxy, method, arguments) -> {
+                            if (method.getName().equals("snapshot")) {
+                                throw new UncheckedIOException(closed);
+                            }
+                            return method.invoke(replica, arguments);
+                        });
+        byte[] question = QuestionCodec.encode(new Question.Cells(1, 1, 1));
+
+        assertThatThrownBy(() -> successors.answer(SOURCE, "r-1", SHARD, gone, question))
+                .isSameAs(closed);
+        assertThatNoException().isThrownBy(this::compare);
     }
 
     @Test

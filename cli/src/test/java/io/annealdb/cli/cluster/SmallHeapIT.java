@@ -106,6 +106,38 @@ class SmallHeapIT {
         }
     }
 
+    /** Tags order these rows, which have one time: those of the limit take 40 MB a statement. */
+    @Test
+    void eightStatementsAtOnceAskForTheFirstRowsOfSeriesWithLongKeys(@TempDir Path dir)
+            throws IOException {
+        try (DevCluster cluster = DevCluster.withHeap(dir, "192m")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            for (int from = 0; from < 20_000; from += 500) {
+                cluster.mustWrite(
+                        1,
+                        "d",
+                        "one",
+                        IntStream.range(from, from + 500)
+                                .mapToObj(series -> "m,id=" + "x".repeat(1_500) + series + " v=1 0")
+                                .collect(Collectors.joining("\n")));
+            }
+            String statement = "SELECT * FROM m LIMIT 2 OFFSET 9990";
+            List<CompletableFuture<DevCluster.Reply>> replies =
+                    IntStream.range(0, 8)
+                            .mapToObj(
+                                    any ->
+                                            CompletableFuture.supplyAsync(
+                                                    () -> cluster.query(1, "d", statement),
+                                                    task -> new Thread(task).start()))
+                            .toList();
+            for (CompletableFuture<DevCluster.Reply> reply : replies) {
+                assertThat(reply.join().json().at("/results/0/series/0/values"))
+                        .as(reply.join().body())
+                        .hasSize(2);
+            }
+        }
+    }
+
     /** Nearly each point has other fields than all before it. */
     @Test
     void optionalFieldsDoNotFillTheHeap(@TempDir Path dir) throws IOException {

@@ -86,9 +86,7 @@ final class StoredSelect extends SelectRun {
     private List<MeasurementRead> together(GroupChoice choice) {
         List<MeasurementRead> together = MeasurementRead.together(choice.narrowed(reads));
         boolean areRanked = reads.size() < 2 && limitsMeasurements();
-        return areRanked || rowsMax == Long.MAX_VALUE || limitsSeries()
-                ? together
-                : ranked(together);
+        return areRanked || rowsMax == Long.MAX_VALUE ? together : ranked(together);
     }
 
     private List<MeasurementRead> ranked(List<MeasurementRead> some) {

@@ -21,6 +21,9 @@ final class RankingGain {
     /** Series of a group in each part of the scan. */
     private static final int GROUP_SERIES_MIN = 8;
 
+    /** Under a filter, groups of series with fewer rows cost as much to rank as to read. */
+    private static final int SEARCHED_ROWS_MIN = 8;
+
     private RankingGain() {}
 
     /**
@@ -47,11 +50,14 @@ final class RankingGain {
                 return false;
             }
         }
-        if (limit < ESTIMATED_FROM) {
+        boolean searchesGroups = ranking.isByGroup() && scan.filter().isPresent();
+        if (limit < ESTIMATED_FROM && !searchesGroups) {
             return true;
         }
         double rows = CostTally.estimate(snapshot, series.numbers(), scan).rows();
-        return rows * together / series.size() > 2.0 * limit * parts;
+        double ofSeries = rows / series.size();
+        return ofSeries * together > 2.0 * limit * parts
+                && (!searchesGroups || ofSeries >= SEARCHED_ROWS_MIN);
     }
 
     /** Of the group of one series: most likely one of those that have most series. */

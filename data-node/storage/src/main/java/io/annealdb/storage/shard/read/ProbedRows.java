@@ -18,6 +18,7 @@ final class ProbedRows {
     private final ShardView.Scan scan;
     private final RowPicker picker;
     private final SeriesReader reader;
+    private final SeriesReader.Wanted whole;
     private RowTimes probe; // null until it is needed
 
     /** Runs without a row that meets the filter, less those with one. */
@@ -30,7 +31,15 @@ final class ProbedRows {
     private boolean reading; // whether the reader may have rows
     private long reported; // of the rows that the probe has left out
 
-    ProbedRows(Snapshot snapshot, ShardView.Scan scan, SeriesReader reader) {
+    /**
+     * @param whole the scan's time, for which the reader may have collected cached rows ahead
+     */
+    ProbedRows(
+            Snapshot snapshot,
+            ShardView.Scan scan,
+            SeriesReader reader,
+            SeriesReader.Wanted whole) {
+        this.whole = whole;
         this.snapshot = snapshot;
         this.scan = scan;
         this.picker = scan.filter().orElseThrow().picker();
@@ -48,7 +57,7 @@ final class ProbedRows {
         if (paysToProbe()) {
             probe(scan.minTime(), scan.maxTime());
         } else {
-            read(scan.minTime(), scan.maxTime());
+            read(whole);
         }
     }
 
@@ -64,9 +73,12 @@ final class ProbedRows {
     }
 
     private void read(long one, long other) {
-        SeriesReader.Wanted wanted =
+        read(
                 new SeriesReader.Wanted(
-                        Math.min(one, other), Math.max(one, other), scan.ascending(), false);
+                        Math.min(one, other), Math.max(one, other), scan.ascending(), false));
+    }
+
+    private void read(SeriesReader.Wanted wanted) {
         lanes.skipCounted(reader);
         reader.start(lanes.lanes, series.key(), series.id(), wanted, lanes.ranges.leavingOut());
         reading = true;

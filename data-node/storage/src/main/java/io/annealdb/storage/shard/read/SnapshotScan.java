@@ -51,8 +51,8 @@ final class SnapshotScan implements Iterator<SeriesColumns> {
                         true,
                         lanesOf.copy() ? ColumnArrays.usedAgain() : ColumnArrays.usedOnce(),
                         places);
-        this.filtered = picker == null ? null : new ProbedRows(snapshot, scan, reader);
         this.wanted = SeriesReader.Wanted.of(scan);
+        this.filtered = picker == null ? null : new ProbedRows(snapshot, scan, reader, wanted);
         this.series = rowsMax == 1 ? series.iterator() : reader.readingAhead(series, wanted);
         this.edges =
                 rowsMax == 1 && picker == null

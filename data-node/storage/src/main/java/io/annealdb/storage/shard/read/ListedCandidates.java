@@ -106,6 +106,11 @@ final class ListedCandidates implements KeyedCandidates {
     }
 
     @Override
+    public Candidates among(int[] some) {
+        return new ListedCandidates(some, keys, RoaringBitmap.bitmapOf(some));
+    }
+
+    @Override
     public KeyedCandidates after(SeriesKey key) {
         int low = from;
         int high = to;

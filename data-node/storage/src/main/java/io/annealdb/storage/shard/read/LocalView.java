@@ -403,7 +403,7 @@ public final class LocalView extends IndexedNames implements ShardView {
                             ? new RankedPart(
                                     within,
                                     some,
-                                    series::key,
+                                    series,
                                     lanes,
                                     scan,
                                     index.scanKeyBytes(),

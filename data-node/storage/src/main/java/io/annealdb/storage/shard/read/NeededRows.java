@@ -1,9 +1,6 @@
 package io.annealdb.storage.shard.read;
 
-import io.annealdb.points.SeriesKey;
 import java.util.Arrays;
-import java.util.function.IntFunction;
-import org.roaringbitmap.RoaringBitmap;
 
 /** Some series in the order of their keys, and how many rows of each are needed. For one scan. */
 final class NeededRows {
@@ -29,11 +26,9 @@ final class NeededRows {
         return ids.length;
     }
 
-    /**
-     * @param keys of all series of the shard
-     */
-    Candidates listed(IntFunction<SeriesKey> keys) {
-        return new ListedCandidates(ids, keys, RoaringBitmap.bitmapOf(ids));
+    /** Its series among all of a scan. */
+    Candidates among(KeyedCandidates all) {
+        return all.among(ids);
     }
 
     /** To be asked for each of its series in their order, and for any others between them. */

@@ -90,6 +90,11 @@ final class RankedGroups {
         return OptionalLong.of(farthest);
     }
 
+    /** As {@link RowCutoff#ties} of the only group; 0 where there may be several. */
+    int ties() {
+        return only == null ? 0 : only.cutoff.ties();
+    }
+
     NeededRows neededRows() {
         NeededRows.Builder needed = new NeededRows.Builder();
         all().forEach(group -> group.cutoff.addTo(needed));

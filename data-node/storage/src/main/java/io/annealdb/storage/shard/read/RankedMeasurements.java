@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /**
  * The first rows of each of several measurements, as scans that follow one another: a {@link
@@ -27,7 +26,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
 
     private final Snapshot snapshot;
     private final Candidates all;
-    private final IntFunction<SeriesKey> keys;
+    private final KeyedCandidates ofScan;
     private final LanesByMeasurement lanesOf;
     private final ShardView.Scan scan;
     private final PeekingIterator<Candidate> series;
@@ -38,7 +37,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     RankedMeasurements(RankedPart part) {
         this.snapshot = part.snapshot();
         this.all = part.series();
-        this.keys = part.keys();
+        this.ofScan = part.ofScan();
         this.lanesOf = part.lanesOf();
         this.scan = part.scan();
         this.series = Iterators.peekingIterator(all.iterator());
@@ -98,7 +97,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
         }
         NeededRows needed = result.needed().get();
         SnapshotScan rows =
-                new SnapshotScan(snapshot, needed.listed(keys), lanesOf, result.narrowed());
+                new SnapshotScan(snapshot, needed.among(ofScan), lanesOf, result.narrowed());
         rows.limitTo(needed);
         return rows;
     }

@@ -3,30 +3,28 @@ package io.annealdb.storage.shard.read;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.SeriesKey;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Iterator;
 import java.util.concurrent.Semaphore;
-import java.util.function.IntFunction;
 
 /**
  * Some series of a snapshot, of which only the first rows of all together are needed.
  *
- * @param keys of all series of the shard
+ * @param ofScan the series of all parts
  * @param heapLeft in bytes, for all scans of the node
  * @param progress null unless the scan has one
  */
 record RankedPart(
         Snapshot snapshot,
         Candidates series,
-        IntFunction<SeriesKey> keys,
+        KeyedCandidates ofScan,
         LanesByMeasurement lanesOf,
         ShardView.Scan scan,
         Semaphore heapLeft,
         ShardProgress progress)
         implements ShardView.Part {
-    /** Where this part of the series is needed, all keys are walked instead of looked up. */
+    /** Where this part of the series is needed, all its keys are walked once more. */
     private static final int WALKED_SHARE = 8;
 
     @Override
@@ -39,7 +37,7 @@ record RankedPart(
         Candidates read =
                 ranked.needed()
                         .filter(needed -> needed.size() < series.size() / WALKED_SHARE)
-                        .map(needed -> needed.listed(keys))
+                        .map(needed -> needed.among(ofScan))
                         .orElse(series);
         SnapshotScan rows = new SnapshotScan(snapshot, read, lanesOf, ranked.narrowed());
         ranked.needed().ifPresent(rows::limitTo);

@@ -38,8 +38,8 @@ final class RankedScan {
 
     /**
      * @param narrowed the scan without times that are not needed
-     * @param needed empty if ranking was given up: few rows meet the filter, or the heap has no
-     *     room
+     * @param needed empty if ranking was given up: few rows meet the filter, most series are
+     *     needed, or the heap has no room
      */
     record Result(ShardView.Scan narrowed, Optional<NeededRows> needed, RankedGroups groups) {}
 
@@ -50,6 +50,9 @@ final class RankedScan {
     private final List<Group> inBatch = new ArrayList<>();
     private RankingHeap heap; // of the call that runs
     private long searched; // series, under a filter
+
+    /** Whether most series have a row at the cutoff, as those of one scrape: all are needed. */
+    private boolean allTie;
 
     RankedScan(RankedPart part) {
         this.part = part;
@@ -84,6 +87,7 @@ final class RankedScan {
         long keyBytes = 0;
         for (int ordinal = 0; series.hasNext() && !isGivenUp(); ordinal++) {
             times.step();
+            allTie = ordinal == 2 * BATCH && part.lanesOf().isOfOne() && groups.ties() > BATCH;
             Candidate next = series.next();
             Group group = groups.of(next);
             if (!bounds.find(next.id())) {
@@ -108,7 +112,9 @@ final class RankedScan {
     }
 
     private boolean isGivenUp() {
-        return times.leftOut() + SERIES_COST * searched > LEFT_OUT_MAX || heap.isExhausted();
+        return allTie
+                || times.leftOut() + SERIES_COST * searched > LEFT_OUT_MAX
+                || heap.isExhausted();
     }
 
     private long distance(long time) {

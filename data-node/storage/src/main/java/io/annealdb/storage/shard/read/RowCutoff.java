@@ -67,6 +67,11 @@ final class RowCutoff {
         return rows < limit ? OptionalLong.empty() : OptionalLong.of(kept.peek().distance);
     }
 
+    /** How many series were left out at the distance of the last piece, about. */
+    int ties() {
+        return ties != null && tieDistance == kept.peek().distance ? tieCount : 0;
+    }
+
     /** False if no later row of its series is needed; a tie is noted. */
     boolean admits(Piece piece) {
         if (rows < limit || piece.compareTo(kept.peek()) < 0) {
@@ -112,7 +117,7 @@ final class RowCutoff {
             long most = counted + pieceRows(counted) - (keepsTies ? 0 : 1);
             needed.add(piece.series.entry(), Math.min(most, limit));
         }
-        if (ties != null && tieDistance == kept.peek().distance) {
+        if (ties() > 0) {
             ties.build().forEach(series -> needed.add(series, 1));
         }
     }

@@ -20,6 +20,9 @@ import org.roaringbitmap.RoaringBitmap;
  * so that all threads share that work, and each key is read once.
  */
 final class WalkedCandidates implements KeyedCandidates {
+    /** The keys of fewer series are looked up one by one. */
+    private static final int WALKED_MIN = 64;
+
     private final SeriesIndex index;
     private final SeriesListing listing;
     private final RoaringBitmap numbers;
@@ -80,6 +83,14 @@ final class WalkedCandidates implements KeyedCandidates {
         Set<String> names = new HashSet<>();
         forEach(each -> names.add(each.key().measurement()));
         return names;
+    }
+
+    @Override
+    public Candidates among(int[] ids) {
+        RoaringBitmap some = RoaringBitmap.bitmapOfUnordered(ids.clone());
+        return ids.length < WALKED_MIN
+                ? new ListedCandidates(ids, listing::key, some)
+                : new WalkedCandidates(index, listing, some, listing.inOrder(some));
     }
 
     @Override

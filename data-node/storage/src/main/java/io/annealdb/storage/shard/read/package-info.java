@@ -5,6 +5,7 @@
  *   Snapshot ─┬─▶ {@link LocalView} ─▶ {@link SnapshotPart}, {@link SnapshotScan} ─▶ {@link SeriesReader}: a series, merged
  *             │       ├─ {@link SnapshotSeries}: which series, of the files that the time of a scan reaches
  *             │       ├─ {@link GroupedScan}: many series in few groups, without their keys
+ *             │       ├─ {@link RankedPart}, {@link RankedScan}: which series have the first rows of their group
  *             │       └─ {@link ScanLanes}: which types of a field; {@link BlockEdges}: without reading blocks
  *             ├─▶ {@link ShardDigest} ─▶ {@link ShardRoots}: sums to be compared, kept up to date
  *             │       └─ {@link RunningSums}: what was counted so far; {@link DirtyCells}: where that may be wrong

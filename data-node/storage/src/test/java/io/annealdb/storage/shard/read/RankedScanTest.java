@@ -272,6 +272,23 @@ class RankedScanTest {
         assertThat(heap.availablePermits()).isZero();
     }
 
+    @Test
+    void whereAllSeriesTieEachGivesThatRowAndWhatIsNearer() throws IOException {
+        Rows.Builder rows = Rows.builder();
+        Stamp stamp = nextStamp();
+        for (int row = 0; row < 20_000; row++) {
+            rows.add(SeriesKey.ofCanonical("log,id=" + row / 2), row % 2, stamp, values(row));
+        }
+        rows.add(SeriesKey.ofCanonical("log,id=9999"), 2, stamp, values(0));
+        fixture.shard.store(rows.build());
+        Scan newest = ranked(new Scan(LOG, FIELDS, 0, 9, false), 5, byTime(List.of()), null);
+
+        assertThat(
+                        read(fixture.shard, newest).stream()
+                                .collect(Collectors.groupingBy(Row::time, Collectors.counting())))
+                .isEqualTo(Map.of(1L, 10_000L, 2L, 1L));
+    }
+
     /** Each row has a time of its own; the series belong to two apps. */
     private void storeInTurn(Shard shard, int series, int rowsOfEach, int firstTime)
             throws IOException {

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /** Eight bytes at a time: looks for bytes, and reads digits, without a branch for each. */
-final class Words {
-    static final int BYTES = 8;
+public final class Words {
+    public static final int BYTES = 8;
 
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -21,7 +21,7 @@ final class Words {
     private Words() {}
 
     /** The eight bytes from there on, the first lowest. */
-    static long load(byte[] bytes, int at) {
+    public static long load(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }
 
@@ -32,7 +32,13 @@ final class Words {
         return zeros(word ^ SPACES) | zeros(word ^ NEWLINES) | zeros(word ^ BACKSLASHES);
     }
 
-    private static long zeros(long word) {
+    /** Eight times an ASCII character. */
+    public static long repeated(byte character) {
+        return ONES * character;
+    }
+
+    /** The top bit of each byte that is zero, and perhaps of some after the first. */
+    public static long zeros(long word) {
         return word - ONES & ~word & HIGHS;
     }
 

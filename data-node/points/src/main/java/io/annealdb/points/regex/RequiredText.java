@@ -1,8 +1,6 @@
 package io.annealdb.points.regex;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.annealdb.points.line.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -13,10 +11,6 @@ import java.util.Arrays;
 final class RequiredText {
     /** Keeps the time of a search linear. */
     private static final int LENGTH_MAX = 16;
-
-    private static final VarHandle LONGS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private final byte[] text; // empty if none is known
 
@@ -50,13 +44,11 @@ final class RequiredText {
         byte head = text[0];
         byte tail = text[last];
         int at = from;
-        for (; at + Long.BYTES <= to - last; at += Long.BYTES) {
+        for (; at + Words.BYTES <= to - last; at += Words.BYTES) {
             long differs =
-                    (long) LONGS.get(in, at) ^ EACH_BYTE * head
-                            | (long) LONGS.get(in, at + last) ^ EACH_BYTE * tail;
-            // The highest bit of each byte that is zero, and perhaps of some after it.
-            long both = differs - EACH_BYTE & ~differs & EACH_BYTE << 7;
-            for (; both != 0; both &= both - 1) {
+                    Words.load(in, at) ^ Words.repeated(head)
+                            | Words.load(in, at + last) ^ Words.repeated(tail);
+            for (long both = Words.zeros(differs); both != 0; both &= both - 1) {
                 int begin = at + Long.numberOfTrailingZeros(both) / Byte.SIZE;
                 if (Arrays.equals(in, begin, begin + text.length, text, 0, text.length)) {
                     return true;

@@ -19,7 +19,11 @@ final class RankingMessages {
      * @param others takes any other
      */
     static void encode(
-            Ranking ranking, Consumer<RowRanking> byTags, Consumer<GroupRanking> others) {
+            Optional<Ranking> ofScan, Consumer<RowRanking> byTags, Consumer<GroupRanking> others) {
+        if (ofScan.isEmpty()) {
+            return;
+        }
+        Ranking ranking = ofScan.get();
         Optional<RowRanking> ties =
                 ranking.tieTags().map(tags -> RowRanking.newBuilder().addAllTags(tags).build());
         if (!ranking.isByGroup() && ties.isPresent()) {

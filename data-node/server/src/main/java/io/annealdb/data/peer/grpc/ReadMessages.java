@@ -51,13 +51,10 @@ final class ReadMessages {
     static ScanRequest encode(ShardId shard, ShardContent.Scan scan, boolean asItIs) {
         ScanRequest.Builder out = ScanRequest.newBuilder();
         boolean ofOne = scan.series().onlyMeasurement().isPresent();
-        scan.ranking()
-                .ifPresent(
-                        ranking ->
-                                RankingMessages.encode(
-                                        ranking,
-                                        ofOne ? out::setRanking : out::setRankingByMeasurement,
-                                        out::setGroupRanking));
+        RankingMessages.encode(
+                scan.ranking(),
+                ofOne ? out::setRanking : out::setRankingByMeasurement,
+                out::setGroupRanking);
         scan.filter().ifPresent(filter -> out.setFilter(encode(filter, ofOne)));
         scan.progress()
                 .flatMap(ScanProgress::groupTags)
@@ -80,13 +77,10 @@ final class ReadMessages {
                 ScanFilterProto.newBuilder()
                         .setCondition(UnsafeByteOperations.unsafeWrap(filter.picker().encode()))
                         .setRowsMax(limit(filter.rowsMax()));
-        filter.ranking()
-                .ifPresent(
-                        ranking ->
-                                RankingMessages.encode(
-                                        ranking,
-                                        ofOne ? out::setRanking : out::setRankingByMeasurement,
-                                        out::setGroupRanking));
+        RankingMessages.encode(
+                filter.ranking(),
+                ofOne ? out::setRanking : out::setRankingByMeasurement,
+                out::setGroupRanking);
         return out;
     }
 

@@ -5,8 +5,6 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
-import io.annealdb.storage.ShardView;
-import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -24,25 +22,17 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     /** Series of such measurements that share a scan; few enough to be searched for in files. */
     private static final int TOGETHER_MAX = 1_024;
 
-    private final Snapshot snapshot;
-    private final Candidates all;
-    private final KeyedCandidates ofScan;
-    private final LanesByMeasurement lanesOf;
-    private final ShardView.Scan scan;
+    private final RankedPart part;
     private final PeekingIterator<Candidate> series;
     private final RankedScan ranked;
     private final SeriesPlaces places;
     private boolean givenUp;
 
     RankedMeasurements(RankedPart part) {
-        this.snapshot = part.snapshot();
-        this.all = part.series();
-        this.ofScan = part.ofScan();
-        this.lanesOf = part.lanesOf();
-        this.scan = part.scan();
-        this.series = Iterators.peekingIterator(all.iterator());
+        this.part = part;
+        this.series = Iterators.peekingIterator(part.series().iterator());
         this.ranked = new RankedScan(part);
-        this.places = SeriesPlaces.of(snapshot, all);
+        this.places = SeriesPlaces.of(part.snapshot(), part.series());
     }
 
     @Override
@@ -87,7 +77,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     private Iterator<SeriesColumns> rows(List<Candidate> some) {
         return some.isEmpty()
                 ? Collections.emptyIterator()
-                : new SnapshotScan(snapshot, ListedCandidates.of(some), lanesOf, scan);
+                : part.plainScan(ListedCandidates.of(some), part.scan());
     }
 
     private Iterator<SeriesColumns> firstRows(SeriesKey first, Iterator<Candidate> measurement) {
@@ -96,8 +86,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
             return allFrom(first);
         }
         NeededRows needed = result.needed().get();
-        SnapshotScan rows =
-                new SnapshotScan(snapshot, needed.among(ofScan), lanesOf, result.narrowed());
+        SnapshotScan rows = part.plainScan(needed.among(part.ofScan()), result.narrowed());
         rows.limitTo(needed);
         return rows;
     }
@@ -106,7 +95,7 @@ final class RankedMeasurements extends AbstractIterator<Iterator<SeriesColumns>>
     private Iterator<SeriesColumns> allFrom(SeriesKey first) {
         givenUp = true;
         return Iterators.filter(
-                new SnapshotScan(snapshot, all, lanesOf, scan),
+                part.plainScan(part.series(), part.scan()),
                 run -> run.series().compareTo(first) >= 0);
     }
 }

@@ -39,7 +39,7 @@ record RankedPart(
                         .filter(needed -> needed.size() < series.size() / WALKED_SHARE)
                         .map(needed -> needed.among(ofScan))
                         .orElse(series);
-        SnapshotScan rows = new SnapshotScan(snapshot, read, lanesOf, ranked.narrowed());
+        SnapshotScan rows = plainScan(read, ranked.narrowed());
         ranked.needed().ifPresent(rows::limitTo);
         if (progress == null) {
             return rows;
@@ -47,6 +47,11 @@ record RankedPart(
         ShardProgress.Part part = progress.part();
         part.answered(ranked.groups().filled(series.numbers()));
         return rows.reportingTo(part);
+    }
+
+    /** Of some of its series, each up to the limit. */
+    SnapshotScan plainScan(Candidates some, ShardView.Scan narrowed) {
+        return new SnapshotScan(snapshot, some, lanesOf, narrowed);
     }
 
     @Override

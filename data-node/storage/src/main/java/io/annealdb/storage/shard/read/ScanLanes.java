@@ -49,8 +49,14 @@ final class ScanLanes {
         this.allMissing = new SeriesColumns.Column[lanesOf.length];
         Arrays.fill(allMissing, SeriesColumns.Column.MISSING);
         this.ranges = ranges;
-        this.texts = Arrays.stream(lanes).anyMatch(lane -> lane.type() == FieldType.STRING);
-        this.casts = Arrays.stream(lanesOf).anyMatch(sources -> sources.length > 1);
+        boolean anyText = false;
+        boolean anyCast = false;
+        for (int[] sources : lanesOf) {
+            anyText |= sources.length == 1 && lanes[sources[0]].type() == FieldType.STRING;
+            anyCast |= sources.length > 1;
+        }
+        this.texts = anyText;
+        this.casts = anyCast;
     }
 
     static ScanLanes of(ShardView.Scan scan, Map<String, Set<FieldType>> types) {

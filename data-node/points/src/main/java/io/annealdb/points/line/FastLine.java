@@ -2,6 +2,7 @@ package io.annealdb.points.line;
 
 import ch.randelshofer.fastdoubleparser.JavaDoubleParser;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.words.Words;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,7 @@
 package io.annealdb.points.line;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.words.Words;
 import java.util.Arrays;
 
 /**

@@ -1,5 +1,7 @@
 package io.annealdb.points.line;
 
+import io.annealdb.points.words.Words;
+
 /**
  * A hash for tables in memory. Seeded, so that nobody can prepare a body whose keys all fall
  * together.

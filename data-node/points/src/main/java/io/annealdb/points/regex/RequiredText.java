@@ -1,6 +1,6 @@
 package io.annealdb.points.regex;
 
-import io.annealdb.points.line.Words;
+import io.annealdb.points.words.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

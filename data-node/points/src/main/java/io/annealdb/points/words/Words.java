@@ -1,4 +1,4 @@
-package io.annealdb.points.line;
+package io.annealdb.points.words;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -28,7 +28,7 @@ public final class Words {
     /**
      * The top bit of each byte that is a space, a newline or a backslash; right up to the first.
      */
-    static long stops(long word) {
+    public static long stops(long word) {
         return zeros(word ^ SPACES) | zeros(word ^ NEWLINES) | zeros(word ^ BACKSLASHES);
     }
 
@@ -43,7 +43,7 @@ public final class Words {
     }
 
     /** How many of the eight bytes, from the first on, are digits. */
-    static int digits(long word) {
+    public static int digits(long word) {
         long d = word ^ ZEROS;
         long others = (d + 0x7676767676767676L | d) & HIGHS;
         return Long.numberOfTrailingZeros(others) >>> 3; // 8 if there is no other
@@ -52,7 +52,7 @@ public final class Words {
     /**
      * The number that the first {@code count} bytes are, {@code 1 <= count <= 8} of them digits.
      */
-    static long number(long word, int count) {
+    public static long number(long word, int count) {
         long d = (word ^ ZEROS) << 64 - 8 * count; // zeros in front
         d = d * 10 + (d >>> 8);
         return ((d & 0xFF000000FFL) * 0xF424000000064L

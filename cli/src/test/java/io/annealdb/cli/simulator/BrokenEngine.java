@@ -4,6 +4,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ final class BrokenEngine {
     /** The outcomes of a call of {@code writeFresh}, each write by itself. */
     static List<FreshOutcome> each(Interposed.Call call, FreshFault fault) throws IOException {
         List<FreshOutcome> outcomes = new ArrayList<>();
-        for (Object rows : (List<?>) call.arguments()[0]) {
-            outcomes.add(fault.handle((Rows) rows));
+        for (Object write : (List<?>) call.arguments()[0]) {
+            outcomes.add(fault.handle(((FreshWrite) write).rows()));
         }
         return outcomes;
     }

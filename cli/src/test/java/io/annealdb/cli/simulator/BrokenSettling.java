@@ -68,7 +68,7 @@ enum BrokenSettling implements Sabotage {
                                     rows ->
                                             barred(shard, rows.stampAt(0))
                                                     ? BrokenEngine.stored(shard, rows)
-                                                    : shard.writeFresh(List.of(rows)).get(0));
+                                                    : shard.writeFresh(rows));
                         } else if (call.is("deleteFresh")
                                 && barred(shard, ((Delete) call.arguments()[0]).stamp())) {
                             shard.store((Delete) call.arguments()[0]);

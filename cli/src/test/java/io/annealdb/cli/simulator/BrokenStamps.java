@@ -91,7 +91,7 @@ enum BrokenStamps implements Sabotage {
                             Rows rows = (Rows) call.arguments()[0];
                             for (int row = 0; row < rows.size(); row++) {
                                 int at = row;
-                                shard.writeFresh(List.of(rows.where(each -> each == at)));
+                                shard.writeFresh(rows.where(each -> each == at));
                             }
                             return call.is("storeLate") ? new LateOutcome.Stored() : null;
                         }

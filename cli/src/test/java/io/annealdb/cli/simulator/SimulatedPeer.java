@@ -67,6 +67,7 @@ final class SimulatedPeer implements Peer {
                                             write.databaseId(),
                                             decoded,
                                             write.fresh(),
+                                            write.retry(),
                                             write.ownerEpoch()));
                 });
     }

@@ -6,6 +6,7 @@ import io.annealdb.points.Shape;
 import io.annealdb.points.ShardId;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.ShardSpec;
@@ -88,7 +89,7 @@ final class WatchedStorage {
     private void freshStored(ShardId shard, List<?> writes, List<?> outcomes) {
         for (int i = 0; i < writes.size(); i++) {
             if (outcomes.get(i) instanceof FreshOutcome.Stored outcome) {
-                stored(shard, (Rows) writes.get(i), rows(outcome));
+                stored(shard, ((FreshWrite) writes.get(i)).rows(), rows(outcome));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.annealdb.points;
 
+import com.google.common.collect.Lists;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,11 @@ public final class Shape {
     /** Where it has a column; negative if it has no such. */
     public int indexOf(Column column) {
         return Collections.binarySearch(columns, column);
+    }
+
+    /** Whether it has a column of that name, of whatever type. */
+    public boolean hasField(String name) {
+        return Collections.binarySearch(Lists.transform(columns, Column::name), name) >= 0;
     }
 
     public String name(int column) {

@@ -57,18 +57,18 @@ public interface Shard {
      * @throws IOException if the disk refused; then nothing was acknowledged
      */
     default FreshOutcome writeFresh(Rows rows) throws IOException {
-        return writeFresh(List.of(rows)).get(0);
+        return writeFresh(List.of(FreshWrite.first(rows))).get(0);
     }
 
     /**
      * Several fresh writes, which one fsync serves; what is said of {@link #writeFresh(Rows)} holds
-     * for each by itself.
+     * for each by itself. What comes into the shard during the call need not shadow them.
      *
      * @return an outcome for each
      * @throws IOException if the disk refused one of them; then none was acknowledged, and some may
      *     be stored
      */
-    List<FreshOutcome> writeFresh(List<Rows> writes) throws IOException;
+    List<FreshOutcome> writeFresh(List<FreshWrite> writes) throws IOException;
 
     /**
      * Rows that are stamped and acknowledged already, as repair brings them: always stored

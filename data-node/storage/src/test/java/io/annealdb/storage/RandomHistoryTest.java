@@ -234,29 +234,33 @@ class RandomHistoryTest {
         }
 
         private void writeSeveral() throws IOException {
-            List<Rows> writes = new ArrayList<>();
+            List<FreshWrite> writes = new ArrayList<>();
             for (int left = random.nextInt(4); left >= 0; left--) {
-                writes.add(source.scattered(1 + random.nextInt(20), stamp(), false));
+                Rows rows = source.scattered(1 + random.nextInt(20), stamp(), false);
+                writes.add(new FreshWrite(rows, random.nextInt(4) == 0));
             }
+            Stamp before = shard.highestStamp();
             List<FreshOutcome> outcomes = shard.writeFresh(writes);
             for (int i = 0; i < outcomes.size(); i++) {
-                written(writes.get(i), outcomes.get(i));
+                Rows rows = writes.get(i).rows();
+                boolean checked = !writes.get(i).retry() && rows.stampAt(0).compareTo(before) < 0;
+                written(rows, checked, outcomes.get(i));
             }
         }
 
         private void writeFresh(Rows rows) throws IOException {
-            written(rows, shard.writeFresh(rows));
+            written(rows, true, shard.writeFresh(rows));
         }
 
-        private void written(Rows rows, FreshOutcome outcome) {
+        private void written(Rows rows, boolean checked, FreshOutcome outcome) {
             if (outcome instanceof FreshOutcome.Shadowed shadowed) {
-                assertThat(model.shadows(rows)).isTrue();
+                assertThat(checked && model.shadows(rows)).isTrue();
                 assertThat(shadowed.hlc()).isGreaterThanOrEqualTo(rows.stampAt(0).hlc());
                 return;
             }
             var conflicts = ((FreshOutcome.Stored) outcome).refused();
             Rows taken = rows.where(row -> conflicts.stream().noneMatch(c -> c.row() == row));
-            assertThat(model.shadows(taken)).isFalse();
+            assertThat(checked && model.shadows(taken)).isFalse();
             model.store(taken);
         }
 

@@ -16,6 +16,7 @@ import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.ShardReads;
 import io.annealdb.storage.testing.TestEngine;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,13 +41,15 @@ class SettlingTest {
     private static void assertBars(Fixture fixture, long hlc) throws IOException {
         ShardRoot before = fixture.shard.root();
         for (long below : new long[] {1, hlc - 1, hlc}) {
-            FreshOutcome shadowed = new FreshOutcome.Shadowed(hlc);
-            assertThat(fixture.shard.writeFresh(fresh(fixture, below))).isEqualTo(shadowed);
-            assertThat(fixture.shard.deleteFresh(delete(below)))
+            FreshOutcome shadowed =
+                    new FreshOutcome.Shadowed(Math.max(hlc, fixture.shard.highestStamp().hlc()));
+            Rows rows = fresh(fixture, below);
+            assertThat(fixture.shard.writeFresh(rows))
                     .as("its next attempt has to be above all stamps too")
-                    .isEqualTo(
-                            new FreshOutcome.Shadowed(
-                                    Math.max(hlc, fixture.shard.highestStamp().hlc())));
+                    .isEqualTo(shadowed);
+            assertThat(fixture.shard.writeFresh(List.of(new FreshWrite(rows, true))))
+                    .containsExactly(shadowed);
+            assertThat(fixture.shard.deleteFresh(delete(below))).isEqualTo(shadowed);
         }
         assertThat(fixture.shard.root()).isEqualTo(before);
     }

@@ -208,6 +208,23 @@ class ShardTest {
     }
 
     @Test
+    void anOvertakenWriteReadsOnlyWhatHasOvertakenIt() throws IOException {
+        Fixture fixture = new Fixture(1);
+        fixture.store(row(10, "v", number(1), stamp(1)));
+        fixture.store(row(20, "v", number(1), stamp(2)));
+        fixture.shard.flush();
+        fixture.store(row(15, "v", number(1), stamp(100)));
+        Rows.Builder around = Rows.builder();
+        for (long time : new long[] {10, 14, 16, 20}) {
+            around.add(CPU, time, stamp(50), Map.of("v", number(2)));
+        }
+        long before = fixture.shard.blocksRead();
+        assertThat(fixture.shard.writeFresh(around.build()))
+                .isEqualTo(new FreshOutcome.Stored(List.of()));
+        assertThat(fixture.shard.blocksRead()).isEqualTo(before);
+    }
+
+    @Test
     void aFreshWriteBelowAValueOrADeleteIsShadowedAndNothingIsWritten() throws IOException {
         Fixture fixture = new Fixture(1);
         fixture.store(row(10, "v", number(1), stamp(100)));

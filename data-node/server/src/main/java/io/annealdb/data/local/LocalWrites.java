@@ -15,11 +15,11 @@ import io.annealdb.image.ShardPlace;
 import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.Delete;
 import io.annealdb.points.NodeId;
-import io.annealdb.points.Rows;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.HybridClock;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Shard;
 import io.annealdb.storage.WritesRefusedException;
@@ -100,7 +100,7 @@ public final class LocalWrites implements ReplicaStore {
     /** Of one shard. */
     private List<ReplicaReply> fresh(List<ShardWrite> writes) throws IOException {
         ReplicaReply[] replies = new ReplicaReply[writes.size()];
-        List<Rows> rows = new ArrayList<>(writes.size());
+        List<FreshWrite> owned = new ArrayList<>(writes.size());
         Shard shard = null;
         for (int i = 0; i < replies.length; i++) {
             ShardWrite write = writes.get(i);
@@ -113,7 +113,7 @@ public final class LocalWrites implements ReplicaStore {
             if (found instanceof Found.Here here) {
                 clock.hear(hlc);
                 shard = here.shard();
-                rows.add(write.rows());
+                owned.add(new FreshWrite(write.rows(), write.retry()));
             } else {
                 replies[i] = ((Found.Not) found).reply();
             }
@@ -121,7 +121,7 @@ public final class LocalWrites implements ReplicaStore {
         if (shard == null) {
             return List.of(replies);
         }
-        Iterator<FreshOutcome> outcomes = store(shard, rows).iterator();
+        Iterator<FreshOutcome> outcomes = store(shard, owned).iterator();
         for (int i = 0; i < replies.length; i++) {
             if (replies[i] == null) {
                 ReplicaReply reply = reply(outcomes.next());
@@ -134,10 +134,10 @@ public final class LocalWrites implements ReplicaStore {
         return List.of(replies);
     }
 
-    private List<FreshOutcome> store(Shard shard, List<Rows> rows) throws IOException {
+    private List<FreshOutcome> store(Shard shard, List<FreshWrite> writes) throws IOException {
         disk.storing();
         try {
-            return shard.writeFresh(rows);
+            return shard.writeFresh(writes);
         } finally {
             disk.stored();
         }

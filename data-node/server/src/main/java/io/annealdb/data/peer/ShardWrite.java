@@ -16,6 +16,7 @@ public final class ShardWrite {
     private final long databaseId;
     private volatile Rows rows;
     private final boolean fresh;
+    private final boolean retry;
     private final long ownerEpoch;
     private volatile byte[] encoded;
     private volatile long heapBytes; // 0 until it is asked for
@@ -26,10 +27,24 @@ public final class ShardWrite {
      * @param ownerEpoch of the owners that the sender knew, and sees to; 0: not known
      */
     public ShardWrite(ShardId shard, long databaseId, Rows rows, boolean fresh, long ownerEpoch) {
+        this(shard, databaseId, rows, fresh, false, ownerEpoch);
+    }
+
+    /**
+     * @param retry fresh, and stamped above what the receiver has answered to an earlier attempt
+     */
+    public ShardWrite(
+            ShardId shard,
+            long databaseId,
+            Rows rows,
+            boolean fresh,
+            boolean retry,
+            long ownerEpoch) {
         this.shard = shard;
         this.databaseId = databaseId;
         this.rows = rows;
         this.fresh = fresh;
+        this.retry = retry;
         this.ownerEpoch = ownerEpoch;
     }
 
@@ -76,17 +91,28 @@ public final class ShardWrite {
         return fresh;
     }
 
+    public boolean retry() {
+        return retry;
+    }
+
     public long ownerEpoch() {
         return ownerEpoch;
     }
 
     /** The same rows, as acknowledged ones. */
     public ShardWrite settled() {
-        if (!fresh) {
-            return this;
-        }
-        ShardWrite copy = new ShardWrite(shard, databaseId, rows, false, ownerEpoch);
+        return fresh ? copy(false, false) : this;
+    }
+
+    /** The same fresh rows, for an owner that has answered an earlier attempt. */
+    public ShardWrite asRetry() {
+        return copy(true, true);
+    }
+
+    private ShardWrite copy(boolean asFresh, boolean asRetry) {
+        ShardWrite copy = new ShardWrite(shard, databaseId, rows, asFresh, asRetry, ownerEpoch);
         copy.encoded = encoded;
+        copy.heapBytes = heapBytes;
         return copy;
     }
 

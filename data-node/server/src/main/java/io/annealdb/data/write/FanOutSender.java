@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * unless it says otherwise.
  */
 final class FanOutSender {
-    /** Each attempt is above the clock that shadowed the last; more are needed only under races. */
+    /** Each owner shadows one attempt at most; more are for fences, and for earlier releases. */
     private static final int RESTAMPS_MAX = 8;
 
     /** How far the present attempt is. */
@@ -130,14 +130,19 @@ final class FanOutSender {
     }
 
     private void send(List<OwnerProgress> receivers) {
-        ShardWrite sent = write;
+        ShardWrite first = write;
+        ShardWrite retry = restamps == 0 ? first : first.asRetry();
+        long clock = stamp.hlc();
         int number = attempt;
         boolean needsTheAway = level != Consistency.ANY && !owners.suffice(means.link()::live);
         events.then(
                 () -> {
                     for (OwnerProgress owner : receivers) {
                         if (events.locked(() -> setOut(number, owner))) {
-                            send(owner, sent, number, needsTheAway);
+                            boolean checked =
+                                    first != retry
+                                            && events.locked(() -> owner.takesAsRetry(clock));
+                            send(owner, checked ? retry : first, number, needsTheAway);
                         }
                     }
                 });
@@ -173,7 +178,21 @@ final class FanOutSender {
             reply = link.send(owner.node, sent);
         }
         reply.whenComplete(
-                (answer, failure) -> events.decide(() -> answered(number, owner, answer, failure)));
+                (answer, failure) ->
+                        events.decide(
+                                () -> {
+                                    noteCheck(owner, sent, answer);
+                                    answered(number, owner, answer, failure);
+                                }));
+    }
+
+    /** This much of an answer holds also once its attempt is superseded. */
+    private static void noteCheck(OwnerProgress owner, ShardWrite sent, ReplicaReply reply) {
+        if (reply instanceof ReplicaReply.Shadowed by) {
+            owner.checked(by.clock());
+        } else if (reply instanceof ReplicaReply.Stored stored && stored.refused().isEmpty()) {
+            owner.checked(sent.rows().stampAt(0).hlc());
+        }
     }
 
     private boolean awaits(int number, OwnerProgress owner, At at) {

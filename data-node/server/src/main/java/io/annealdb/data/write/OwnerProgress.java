@@ -8,6 +8,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * How far one owner is with one shard's rows. Guarded by its {@link ShardFanOut}.
@@ -70,6 +71,9 @@ final class OwnerProgress {
     /** Whether it may hold rows under an earlier stamp. */
     private boolean heldBefore;
 
+    /** No earlier write that it holds of these rows is above this; empty until it has answered. */
+    private OptionalLong checkedUpTo = OptionalLong.empty();
+
     OwnerProgress(Owner owner, BitSet rows) {
         this.node = owner.node();
         this.rows = rows;
@@ -99,6 +103,18 @@ final class OwnerProgress {
         trouble = "";
         refused = new BitSet();
         open = new BitSet();
+    }
+
+    /** It has stored an attempt under that clock value, or has asked for a stamp above it. */
+    void checked(long clock) {
+        if (!takesAsRetry(clock)) {
+            checkedUpTo = OptionalLong.of(clock);
+        }
+    }
+
+    /** Whether a stamp of that clock value needs no other check there (rules.md S3). */
+    boolean takesAsRetry(long clock) {
+        return checkedUpTo.isPresent() && Long.compareUnsigned(clock, checkedUpTo.getAsLong()) > 0;
     }
 
     void sent() {

@@ -65,7 +65,7 @@ final class ShardFanOut {
 
         /**
          * Some rows hold up the others. One that an owner refuses waits for all owners; one that
-         * others keep overwriting is stamped again and again.
+         * others keep overwriting is stamped again and again, if an owner is of an earlier release.
          */
         default void onContended() {}
     }
@@ -190,7 +190,8 @@ final class ShardFanOut {
     }
 
     private boolean isContended() {
-        return owners.all().size() > 1 && owners.anyRefused() || sender.restamps() > 1;
+        return owners.all().size() > 1 && owners.anyRefused()
+                || sender.restamps() > owners.all().size();
     }
 
     /** This node's own copy is watched, but not awaited, once the time is over. */

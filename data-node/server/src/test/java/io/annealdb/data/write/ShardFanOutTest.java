@@ -168,6 +168,51 @@ class ShardFanOutTest extends FanOutScene {
         }
     }
 
+    /** Others write the same points all the time. */
+    @Test
+    void anOwnerShadowsOneAttemptAtMost() {
+        for (int node = 1; node <= 3; node++) {
+            scene.peers.answering(
+                    node,
+                    call ->
+                            call.write().retry()
+                                    ? ReplicaReply.Stored.ALL
+                                    : new ReplicaReply.Shadowed(clockOf(call) + 10));
+        }
+        CompletableFuture<Result> all = write(Consistency.ALL);
+        scene.time.run();
+        assertThat(all.join()).isEqualTo(ACKNOWLEDGED);
+        for (int node = 1; node <= 3; node++) {
+            assertThat(scene.peers.callsTo(node))
+                    .filteredOn(call -> !call.write().retry())
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void aRetryIsOnlyAboveWhatThatOwnerHasAnswered() {
+        CompletableFuture<Result> all = write(Consistency.ALL);
+        scene.peers.callsTo(1).get(0).answer().complete(new ReplicaReply.Shadowed(500));
+        scene.peers.callsTo(2).get(0).answer().complete(new ReplicaReply.Shadowed(900));
+        scene.time.run();
+        assertThat(List.of(1, 2, 3))
+                .map(node -> scene.peers.callsTo(node).get(1).write().retry())
+                .containsExactly(true, false, false);
+
+        scene.peers.callsTo(3).get(0).stored();
+        scene.peers.storing(1, 2, 3);
+        scene.peers.callsTo(2).get(1).answer().complete(new ReplicaReply.Shadowed(900));
+        scene.time.run();
+        assertThat(List.of(1, 2, 3))
+                .map(node -> scene.peers.callsTo(node).get(2))
+                .allMatch(call -> call.write().retry() && clockOf(call) > 900);
+        assertThat(all.join()).isEqualTo(ACKNOWLEDGED);
+    }
+
+    private static long clockOf(Call call) {
+        return call.write().rows().stampAt(0).hlc();
+    }
+
     @Test
     void anOwnerThatIsShadowedTooLateGetsTheRowsAsTheyAre() {
         scene.peers.storing(1, 2);

@@ -449,12 +449,18 @@ public final class RowCache {
         return trail.firstAbove(Stamp.lastAt(hlc));
     }
 
+    /** Says which rows count. */
+    @FunctionalInterface
+    public interface RowTest {
+        boolean accepts(long time, Shape shape);
+    }
+
     /**
-     * Whether a series has a row of a time in {@code [from, to]} under a stamp above; under the
-     * shard's lock. Looks at the batches alone that have come since a higher stamp did, and not
+     * Whether a series has such a row of a time in {@code [from, to]} under a stamp above; under
+     * the shard's lock. Looks at the batches alone that have come since a higher stamp did, and not
      * beyond a row that is too old for one of that time to stand before it.
      */
-    public boolean holdsAbove(CachedSeries of, Stamp stamp, long from, long to) {
+    public boolean holdsAbove(CachedSeries of, Stamp stamp, long from, long to, RowTest test) {
         long first = trail.firstAbove(stamp);
         long rest = StampTable.rest(stamp);
         long oldest = of.oldestBefore(from);
@@ -466,7 +472,8 @@ public final class RowCache {
                     && time(place) <= to
                     && StampTable.compare(
                                     stamps.hlc(number), stamps.rest(number), stamp.hlc(), rest)
-                            > 0) {
+                            > 0
+                    && test.accepts(time(place), shape(shapeNumber(place)))) {
                 return true;
             }
         }

@@ -7,6 +7,7 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.storage.FileIntake;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.Shard;
@@ -44,7 +45,7 @@ abstract class ForwardingShard implements Shard {
     }
 
     @Override
-    public List<FreshOutcome> writeFresh(List<Rows> fresh) throws IOException {
+    public List<FreshOutcome> writeFresh(List<FreshWrite> fresh) throws IOException {
         return use(shard -> shard.writeFresh(fresh));
     }
 

@@ -12,6 +12,7 @@ import io.annealdb.storage.DamagedException;
 import io.annealdb.storage.FileIntake;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.PinnedFiles;
 import io.annealdb.storage.Settling;
@@ -130,7 +131,7 @@ public final class LocalShard implements Shard {
     }
 
     @Override
-    public List<FreshOutcome> writeFresh(List<Rows> fresh) throws IOException {
+    public List<FreshOutcome> writeFresh(List<FreshWrite> fresh) throws IOException {
         return writes.fresh(fresh);
     }
 

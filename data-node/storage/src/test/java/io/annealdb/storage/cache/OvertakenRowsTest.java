@@ -116,7 +116,7 @@ class OvertakenRowsTest {
             boolean above =
                     highest.subMap(from, true, to, true).values().stream()
                             .anyMatch(each -> each.compareTo(stamp) > 0);
-            assertThat(cache.holdsAbove(series, stamp, from, to))
+            assertThat(cache.holdsAbove(series, stamp, from, to, (time, shape) -> true))
                     .as("%s in [%d, %d]", stamp, from, to)
                     .isEqualTo(above);
             assertThat(above && !cache.mayHoldAbove(stamp, from, to))

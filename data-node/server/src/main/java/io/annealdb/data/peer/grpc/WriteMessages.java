@@ -36,6 +36,7 @@ final class WriteMessages {
                 .setShardId(write.shard().value())
                 .setDatabaseId(write.databaseId())
                 .setFresh(write.fresh())
+                .setRetry(write.retry())
                 .setOwnerEpoch(write.ownerEpoch())
                 .setRows(UnsafeByteOperations.unsafeWrap(write.encodedRows()))
                 .build();
@@ -48,6 +49,7 @@ final class WriteMessages {
                 request.getDatabaseId(),
                 RowsCodec.decode(rows, 0, rows.length),
                 request.getFresh(),
+                request.getRetry(),
                 request.getOwnerEpoch());
     }
 

@@ -1,25 +1,28 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Delete;
+import io.annealdb.points.Each;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.block.FileSummary;
 import io.annealdb.storage.cache.CachedSeries;
+import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.MergedRows;
-import io.annealdb.storage.merge.StampTable;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * Whether a fresh batch would stay unseen (rules.md S3): the shard holds a value of the same
- * series, time and field under a higher stamp, or a delete above the batch hides a row. Cheap where
- * rows come in order: only a time that is not newer than the series' newest can be shadowed by a
- * value, and only if its file or cache holds a stamp above the batch's. Under the shard's lock.
+ * series, time and field under a higher stamp, or a delete above the batch hides a row. Of a cache
+ * it reads only the batches that have overtaken this one, and of the files those with a higher
+ * stamp. Under the shard's lock.
  */
 public final class ShadowCheck {
     private final Snapshot snapshot;
@@ -27,35 +30,36 @@ public final class ShadowCheck {
     private final Rows rows;
     private final Stamp stamp;
 
+    /** Those that may hold something above the batch among its times; mostly there are none. */
+    private final List<RowCache> caches = new ArrayList<>();
+
+    private final List<ShardFile> files;
+
+    /** Both are null until they are needed. */
+    private BatchPoints points;
+
+    private SeriesReader reader;
+
     public ShadowCheck(Snapshot snapshot, SeriesIndex index, Rows rows) {
         this.snapshot = snapshot;
         this.index = index;
         this.rows = rows;
         this.stamp = rows.stampAt(0);
+        this.files = Each.filter(snapshot.files(), file -> mayShadow(file.file().summary()));
+        for (Snapshot.Part part : snapshot.caches()) {
+            if (part.cache().mayHoldAbove(stamp, rows.minTime(), rows.maxTime())) {
+                caches.add(part.cache());
+            }
+        }
     }
 
     public boolean shadowed() {
-        return hiddenByDelete() || mayShareTimes() && belowValue();
+        return hiddenByDelete() || !(caches.isEmpty() && files.isEmpty()) && belowValue();
     }
 
-    /** Whether anything above the batch has times among its own: mostly what came since has not. */
-    private boolean mayShareTimes() {
-        long from = rows.minTime();
-        long to = rows.maxTime();
-        for (Snapshot.Part part : snapshot.caches()) {
-            if (part.cache().mayHoldAbove(stamp, from, to)) {
-                return true;
-            }
-        }
-        for (ShardFile file : snapshot.files()) {
-            FileSummary summary = file.file().summary();
-            if (summary.maxStamp().compareTo(stamp) > 0
-                    && summary.minTime() <= to
-                    && from <= summary.maxTime()) {
-                return true;
-            }
-        }
-        return false;
+    private boolean mayShadow(FileSummary file) {
+        return file.maxStamp().compareTo(stamp) > 0
+                && file.overlaps(rows.minTime(), rows.maxTime());
     }
 
     private boolean hiddenByDelete() {
@@ -98,12 +102,53 @@ public final class ShadowCheck {
             from[series] = Math.min(from[series], rows.time(row));
             to[series] = Math.max(to[series], rows.time(row));
         }
-        SeriesReader reader = null;
         for (int series = 0; series < from.length; series++) {
-            SeriesKey key = rows.seriesAt(series);
-            if (from[series] <= to[series] && mayBeBelow(key, from[series], to[series])) {
-                reader = reader == null ? new SeriesReader(snapshot) : reader;
-                if (isBelow(reader, series, key, from[series], to[series])) {
+            if (from[series] <= to[series]
+                    && (isBelowCached(series, from[series], to[series])
+                            || isBelowStored(series, from[series], to[series]))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isBelowCached(int series, long from, long to) {
+        for (RowCache cache : caches) {
+            CachedSeries held = cache.held(rows.seriesAt(series));
+            if (held != null
+                    && held.minTime() <= to
+                    && from <= held.maxTime()
+                    && cache.holdsAbove(
+                            held, stamp, from, to, (time, shape) -> writes(series, time, shape))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean writes(int series, long time, Shape fields) {
+        return points().has(series, time)
+                && Iterables.any(
+                        fields.columns(), field -> points().has(series, time, field.name()));
+    }
+
+    private boolean isBelowStored(int series, long from, long to) {
+        if (files.isEmpty()) {
+            return false;
+        }
+        SeriesKey key = rows.seriesAt(series);
+        int id = index.idOf(key);
+        if (!Iterables.any(files, file -> file.file().ids().contains(id))) {
+            return false;
+        }
+        if (reader == null) {
+            reader = new SeriesReader(Snapshot.ofFiles(files, snapshot.kept()));
+        }
+        reader.startAll(key, id, SeriesReader.Wanted.versions(from, to), List.of());
+        while (reader.next()) {
+            MergedRows held = reader.rows();
+            for (int row = 0; row < held.size(); row++) {
+                if (points().has(series, held.times()[row]) && isAbove(held, row, series)) {
                     return true;
                 }
             }
@@ -111,63 +156,21 @@ public final class ShadowCheck {
         return false;
     }
 
-    private boolean mayBeBelow(SeriesKey key, long from, long to) {
-        for (Snapshot.Part part : snapshot.caches()) {
-            CachedSeries held = part.held(key);
-            if (held != null
-                    && part.cache().highestStamp().compareTo(stamp) > 0
-                    && held.minTime() <= to
-                    && from <= held.maxTime()
-                    && part.cache().holdsAbove(held, stamp, from, to)) {
-                return true;
-            }
-        }
-        for (ShardFile file : snapshot.files()) {
-            if (file.file().summary().maxStamp().compareTo(stamp) > 0
-                    && file.file().summary().overlaps(from, to)
-                    && file.file().ids().contains(index.idOf(key))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean isBelow(SeriesReader reader, int series, SeriesKey key, long from, long to) {
-        reader.startAll(key, index.idOf(key), SeriesReader.Wanted.versions(from, to), List.of());
-        while (reader.next()) {
-            MergedRows held = reader.rows();
-            for (int row = 0; row < rows.size(); row++) {
-                if (rows.seriesIndex(row) == series) {
-                    int at = Arrays.binarySearch(held.times(), 0, held.size(), rows.time(row));
-                    if (at >= 0 && holdsAbove(held, at, rows.shape(row))) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
-    }
-
-    private boolean holdsAbove(MergedRows held, int at, Shape shape) {
-        StampTable stamps = held.stamps();
+    private boolean isAbove(MergedRows held, int row, int series) {
         for (int lane = 0; lane < held.lanes().length; lane++) {
-            if (!held.has(lane, at)) {
-                continue;
-            }
-            int number = held.stampOf(lane)[at];
-            if (stamps.get(number).compareTo(stamp) > 0 && names(shape, held.lanes()[lane])) {
+            if (held.has(lane, row)
+                    && held.stamps().get(held.stampOf(lane)[row]).compareTo(stamp) > 0
+                    && points().has(series, held.times()[row], held.lanes()[lane].name())) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean names(Shape shape, Shape.Column lane) {
-        for (Shape.Column column : shape.columns()) {
-            if (column.name().equals(lane.name())) {
-                return true;
-            }
+    private BatchPoints points() {
+        if (points == null) {
+            points = new BatchPoints(rows);
         }
-        return false;
+        return points;
     }
 }

@@ -41,7 +41,7 @@ public final class ShardState {
     /** First segment whose rows are not in {@link #flushing}; 0 if nothing is flushing. */
     private long flushingBelow;
 
-    private Stamp highest;
+    private volatile Stamp highest;
 
     /** Changed under the lock. */
     private volatile int contentChanges;
@@ -221,12 +221,7 @@ public final class ShardState {
     }
 
     public Stamp highestStamp() {
-        lock.lock();
-        try {
-            return highest;
-        } finally {
-            lock.unlock();
-        }
+        return highest;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.StorageLimits;
 import io.annealdb.storage.index.SeriesIndex;
@@ -46,17 +47,19 @@ public final class ShardWrites {
         return shard.keeper().state();
     }
 
-    public List<FreshOutcome> fresh(List<Rows> writes) throws IOException {
+    public List<FreshOutcome> fresh(List<FreshWrite> writes) throws IOException {
+        Stamp highestAtArrival = shard.highestStamp();
         List<IncomingRows> incoming = new ArrayList<>(writes.size());
-        for (Rows rows : writes) {
-            incoming.add(admitted(rows));
+        for (FreshWrite write : writes) {
+            incoming.add(admitted(write.rows()));
         }
         List<FreshOutcome> outcomes = new ArrayList<>(writes.size());
         List<ShardLog.Position> positions = new ArrayList<>(writes.size());
         shard.lock().lock();
         try {
-            for (IncomingRows each : incoming) {
-                outcomes.add(fresh(each, positions));
+            for (int i = 0; i < writes.size(); i++) {
+                Stamp earlier = writes.get(i).retry() ? Stamp.NONE : highestAtArrival;
+                outcomes.add(fresh(incoming.get(i), earlier, positions));
             }
         } finally {
             shard.lock().unlock();
@@ -73,16 +76,18 @@ public final class ShardWrites {
     /**
      * Under the shard's lock.
      *
+     * @param earlier the highest stamp here that may have been acknowledged before the write began
      * @param positions gets the one up to which the log is to be forced, if anything is stored
      */
-    private FreshOutcome fresh(IncomingRows incoming, List<ShardLog.Position> positions)
+    private FreshOutcome fresh(
+            IncomingRows incoming, Stamp earlier, List<ShardLog.Position> positions)
             throws IOException {
         Rows rows = incoming.rows();
         if (rows.isEmpty()) {
             return new FreshOutcome.Stored(List.of());
         }
         if (settling().bars(rows.stampAt(0))) {
-            return new FreshOutcome.Shadowed(settling().floor());
+            return shadowed();
         }
         List<FreshOutcome.RefusedRow> refused =
                 shard.types().conflicts(rows, incoming.measurements());
@@ -91,8 +96,8 @@ public final class ShardWrites {
         if (accepted.isEmpty()) {
             return new FreshOutcome.Stored(refused);
         }
-        if (isShadowed(accepted)) {
-            return new FreshOutcome.Shadowed(shard.highestStamp().hlc());
+        if (rows.stampAt(0).compareTo(earlier) < 0 && isShadowed(accepted)) {
+            return shadowed();
         }
         IncomingRows taken = accepted == rows ? incoming : new IncomingRows(shard, accepted);
         positions.add(taken.append());
@@ -131,10 +136,13 @@ public final class ShardWrites {
         return beyond;
     }
 
+    /** A retry is not checked again, so its stamp has to be above all that is here. */
+    private FreshOutcome shadowed() {
+        return new FreshOutcome.Shadowed(
+                UnsignedLongs.max(settling().floor(), shard.highestStamp().hlc()));
+    }
+
     private boolean isShadowed(Rows rows) {
-        if (rows.stampAt(0).compareTo(shard.highestStamp()) >= 0) {
-            return false;
-        }
         try (Snapshot snapshot = shard.snapshot()) {
             return new ShadowCheck(snapshot, shard.services().index(), rows).shadowed();
         }
@@ -218,10 +226,9 @@ public final class ShardWrites {
         shard.recoverFromFailedPurge();
         shard.lock().lock();
         try {
-            Stamp highest = shard.highestStamp();
-            if (settling().bars(delete.stamp()) || delete.stamp().compareTo(highest) <= 0) {
-                return new FreshOutcome.Shadowed(
-                        UnsignedLongs.max(settling().floor(), highest.hlc()));
+            if (settling().bars(delete.stamp())
+                    || delete.stamp().compareTo(shard.highestStamp()) <= 0) {
+                return shadowed();
             }
             take(delete);
         } finally {

@@ -1,5 +1,6 @@
 package io.annealdb.storage.cache;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
@@ -269,6 +270,24 @@ public final class CacheRuns {
     /** Place of the row that came last. */
     public long lastPlace() {
         return lastPlace;
+    }
+
+    SortedPlaces sortedPlaces() {
+        return new SortedPlaces(Arrays.copyOfRange(places, first, places.length), lastPlace);
+    }
+
+    /**
+     * With rows that came before all of these.
+     *
+     * @param older sorted
+     */
+    CacheRuns with(long[] older) {
+        if (older.length == 0) {
+            return this;
+        }
+        long[] all = Arrays.copyOf(older, older.length + rows());
+        System.arraycopy(places, first, all, older.length, rows());
+        return ordered(cache, all, 0, false, Math.max(lastPlace, Longs.max(older)));
     }
 
     /** Shapes that occur. */

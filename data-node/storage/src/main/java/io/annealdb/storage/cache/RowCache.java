@@ -62,6 +62,7 @@ public final class RowCache {
     private final StampTable stamps = new StampTable(4);
     private final StampTrail trail = new StampTrail();
     private final ReadCost readCost = new ReadCost();
+    private final LongSeries longSeries = new LongSeries(this);
     private volatile long minTime = Long.MAX_VALUE;
     private volatile long maxTime = Long.MIN_VALUE;
     private volatile long[][] chunks = new long[4][];
@@ -391,6 +392,10 @@ public final class RowCache {
         return byId.get(id);
     }
 
+    LongSeries longSeries() {
+        return longSeries;
+    }
+
     ReadCost readCost() {
         return readCost;
     }
@@ -415,12 +420,13 @@ public final class RowCache {
 
     public CacheSize size() {
         long ofRows = bytes + stamps.bytes() + layouts.heapBytes();
+        long sorted = longSeries.heapBytes();
         long ofNewSeries = (long) NEW_SERIES_BYTES * newSeries + longKeyBytes;
         long beyondFew = Math.max(0, ofRows - (long) FEW_ROWS_BYTES * series.size());
         double unpacking = beyondFew == 0 ? 0 : 1 + (double) savedBytes / ofRows;
         return new CacheSize(
-                ofRows + (long) SERIES_BYTES * series.size() + byId.heapBytes() + keyBytes,
-                ofRows + ofNewSeries,
+                ofRows + sorted + (long) SERIES_BYTES * series.size() + byId.heapBytes() + keyBytes,
+                ofRows + sorted + ofNewSeries,
                 (long) (beyondFew * unpacking) + ofNewSeries);
     }
 

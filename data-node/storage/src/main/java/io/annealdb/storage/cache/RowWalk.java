@@ -17,6 +17,13 @@ public final class RowWalk {
     private final CachedSeries series;
     private final long mark;
     private final long after;
+
+    /** Of the rows that need not be walked. */
+    private final SortedPlaces known;
+
+    /** The place at which the walk ends. */
+    private final long end;
+
     private final long from;
     private final long to;
     private final long oldest;
@@ -45,7 +52,40 @@ public final class RowWalk {
 
     /** Of those among them that came after the row at a place. */
     RowWalk(RowCache cache, CachedSeries series, long mark, long after, long from, long to) {
+        this(
+                cache,
+                series,
+                mark,
+                after,
+                from,
+                to,
+                after == CachedSeries.NO_ROW
+                        ? cache.longSeries().sorted(series)
+                        : SortedPlaces.NONE);
+    }
+
+    static RowWalk ofAll(RowCache cache, CachedSeries series, SortedPlaces known) {
+        return new RowWalk(
+                cache,
+                series,
+                Long.MAX_VALUE,
+                CachedSeries.NO_ROW,
+                Long.MIN_VALUE,
+                Long.MAX_VALUE,
+                known);
+    }
+
+    private RowWalk(
+            RowCache cache,
+            CachedSeries series,
+            long mark,
+            long after,
+            long from,
+            long to,
+            SortedPlaces known) {
         this.cache = cache;
+        this.known = known;
+        this.end = Math.max(after, known.newest());
         this.series = series;
         this.mark = mark;
         this.after = after;
@@ -54,7 +94,7 @@ public final class RowWalk {
         long tail = series.tail();
         this.place = to < series.minTime() ? CachedSeries.NO_ROW : tail;
         this.oldest = series.oldestBefore(from);
-        boolean all = after == CachedSeries.NO_ROW && series.isWithin(from, to);
+        boolean all = end == CachedSeries.NO_ROW && series.isWithin(from, to);
         this.expectedRows = all ? Math.max(1, series.rows) : FIRST_ROWS;
         this.first = Math.min(expectedRows, ROWS_AHEAD_MAX);
         this.places = new long[first];
@@ -95,18 +135,24 @@ public final class RowWalk {
             load();
             take();
         }
-        cache.readCost().addWalk(visited);
+        long[] older =
+                known == SortedPlaces.NONE ? known.places() : known.between(cache, mark, from, to);
+        cache.readCost().addWalk(visited + older.length);
+        if (after == CachedSeries.NO_ROW) {
+            cache.longSeries()
+                    .addWaste(series, sorted ? visited - (places.length - first) : visited);
+        }
         long last = first == places.length ? after : places[places.length - 1];
         CacheRuns runs =
                 CacheRuns.ordered(cache, places, first, sorted, last)
                         .withTimes(sorted && oneLayout ? times : null);
         places = null; // a list of walks is not to keep the rows of all
         times = null;
-        return runs;
+        return runs.with(older);
     }
 
     private boolean hasNext() {
-        return place > after;
+        return place > end;
     }
 
     private void load() {

@@ -2,6 +2,7 @@ package io.annealdb.storage.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
@@ -15,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Batches of several writers come out of order: what is sorted, and what stands above a stamp. */
@@ -123,6 +125,58 @@ class OvertakenRowsTest {
                     .as("%s in [%d, %d] is above, and not looked for", stamp, from, to)
                     .isFalse();
         }
+    }
+
+    @Test
+    void aSeriesThatIsKeptSortedGivesEachSnapshotItsRows() {
+        Random random = new Random(3);
+        NavigableMap<Long, Integer> rowsAtMarks = new TreeMap<>();
+        for (int round = 0; round < 300; round++) {
+            append(stamp(random.nextInt(50)), random.longs(20, 0, 4_000).toArray());
+            rowsAtMarks.put(cache.mark(), arrived.size());
+            long mark = rowsAtMarks.ceilingKey(random.nextLong(cache.mark() + 1));
+            long from = random.nextInt(4_000);
+            long to = round % 10 == 0 ? Long.MAX_VALUE : from + random.nextInt(400);
+            long[] places = places();
+            List<Long> expected =
+                    IntStream.range(0, rowsAtMarks.get(mark))
+                            .filter(
+                                    row ->
+                                            from <= arrived.get(row).time()
+                                                    && arrived.get(row).time() <= to)
+                            .boxed()
+                            .sorted(
+                                    Comparator.comparing(
+                                            arrived::get,
+                                            Comparator.comparingLong(Row::time)
+                                                    .thenComparing(Row::stamp)))
+                            .map(row -> places[row])
+                            .toList();
+
+            CacheRuns runs = CacheRuns.gather(cache, cache.held(SERIES), mark, from, to);
+
+            assertThat(Longs.asList(runs.sortedPlaces().places())).isEqualTo(expected);
+            assertThat(runs.lastPlace())
+                    .isEqualTo(expected.stream().reduce(CachedSeries.NO_ROW, Math::max));
+            assertThat(runs.unique())
+                    .isEqualTo(Arrays.stream(runs.times()).distinct().count() == runs.rows());
+        }
+        assertThat(cache.longSeries().heapBytes()).isPositive();
+    }
+
+    @Test
+    void readsOfOldTimesHaveALongSeriesSortedAndThatCountsAsHeap() {
+        fill(new Random(5), 100, 0);
+        CachedSeries series = cache.held(SERIES);
+        long before = cache.size().heap();
+        for (int read = 0; read < 20; read++) {
+            CacheRuns.gather(cache, series, cache.mark(), 4_000, Long.MAX_VALUE);
+        }
+        assertThat(cache.size().heap()).as("the newest rows waste nothing").isEqualTo(before);
+        for (int read = 0; read < 4; read++) {
+            CacheRuns.gather(cache, series, cache.mark(), 0, 10);
+        }
+        assertThat(cache.size().heap()).isEqualTo(before + Long.BYTES * 5_000);
     }
 
     @Test

@@ -57,7 +57,7 @@ class RowWalkTest {
         assertThat(cache.isReadOften()).isFalse();
 
         for (int read = 0; read < 20; read++) {
-            CacheRuns.gather(cache, series, cache.mark(), 0, 100);
+            CacheRuns.gather(cache, series, cache.mark(), 0, 20_000);
         }
         assertThat(cache.isReadOften()).isTrue();
     }

@@ -2,6 +2,7 @@ package io.annealdb.cli.backup;
 
 import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwedCopies;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Copies what is not in a store yet, from one whole owner of each shard. Files come first and the
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Backup {
     private final Map<ByteString, byte[]> deletes = new ConcurrentHashMap<>();
     private final ClusterImage image;
+    private final ChangedShards changes;
     private final DataNodes data;
     private final BackupStore store;
     private final InstantSource clock;
@@ -40,10 +43,12 @@ public final class Backup {
 
     /**
      * @param image as meta has it when the backup begins
+     * @param newest asks meta again
      * @param bytesPerSecond 0: unlimited
      */
     public Backup(
             ClusterImage image,
+            Supplier<ClusterImage> newest,
             DataNodes data,
             BackupStore store,
             long bytesPerSecond,
@@ -51,6 +56,7 @@ public final class Backup {
             Terminal terminal)
             throws IOException {
         this.image = image;
+        this.changes = new ChangedShards(image, newest, clock);
         this.data = data;
         this.store = store;
         this.clock = clock;
@@ -82,7 +88,7 @@ public final class Backup {
         OwedCopies owed = writes.owed();
         List<ShardCopy> open = places.stream().map(place -> copy(place, earlier, owed)).toList();
         Map<Long, StoredShard> come =
-                new CopyRounds(image, data, files, writes, new HintRetries(), progress)
+                new CopyRounds(changes, data, files, writes, new HintRetries(), progress)
                         .run(open, missing);
         open.forEach(copy -> noteIfOwed(copy, come, owed));
         files.requireStillThere(come.values());

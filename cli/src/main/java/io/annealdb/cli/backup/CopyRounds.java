@@ -3,11 +3,11 @@ package io.annealdb.cli.backup;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.terminal.ProgressLines;
 import io.annealdb.cli.terminal.Units;
-import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DataNodeInfo;
 import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
@@ -32,10 +32,11 @@ import java.util.stream.Collectors;
  *   each node with new files:   the bytes of these
  *   shards without an answer:   the same, at their next owners
  *   shards without an owner:    the same after a pause, at those for which hints were waiting
+ *   shards that have moved:     the same at their current owners
  * </pre>
  */
 final class CopyRounds {
-    private final ClusterImage image;
+    private final ChangedShards changes;
     private final DataNodes data;
     private final BlockFiles files;
     private final AcknowledgedWrites writes;
@@ -45,13 +46,13 @@ final class CopyRounds {
     private int wanted;
 
     CopyRounds(
-            ClusterImage image,
+            ChangedShards changes,
             DataNodes data,
             BlockFiles files,
             AcknowledgedWrites writes,
             HintRetries retries,
             ProgressLines progress) {
-        this.image = image;
+        this.changes = changes;
         this.data = data;
         this.files = files;
         this.writes = writes;
@@ -68,16 +69,31 @@ final class CopyRounds {
     Map<Long, StoredShard> run(List<ShardCopy> copies, List<String> missing) throws IOException {
         wanted = copies.size();
         try {
-            askAllOwners(copies);
-            while (notDone(copies).stream().anyMatch(ShardCopy::waitsForHints) && retries.pause()) {
-                notDone(copies).forEach(ShardCopy::retry);
-                askAllOwners(copies);
-            }
+            do {
+                askUntilHintsArrive(copies);
+            } while (followMoves(notDone(copies)));
         } finally {
             progress.draw(List.of());
         }
-        notDone(copies).forEach(copy -> missing.add(copy.why()));
+        notDone(copies).forEach(copy -> copy.whyMissing(changes).ifPresent(missing::add));
         return done;
+    }
+
+    private void askUntilHintsArrive(List<ShardCopy> copies) throws IOException {
+        askAllOwners(copies);
+        while (notDone(copies).stream().anyMatch(ShardCopy::waitsForHints) && retries.pause()) {
+            notDone(copies).forEach(ShardCopy::retry);
+            askAllOwners(copies);
+        }
+    }
+
+    /** Whether any of them has other owners to ask. */
+    private boolean followMoves(List<ShardCopy> failed) {
+        if (failed.isEmpty() || !changes.update()) {
+            return false;
+        }
+        failed.forEach(copy -> copy.follow(changes));
+        return failed.stream().anyMatch(copy -> copy.owner().isPresent());
     }
 
     private List<ShardCopy> notDone(List<ShardCopy> copies) {
@@ -145,11 +161,13 @@ final class CopyRounds {
     private FilesCall call(
             NodeId node, List<ShardCopy> copies, Function<ShardCopy, ShardFilesRequest> request) {
         return new FilesCall(
-                data, image.dataNode(node).orElseThrow(), copies.stream().map(request).toList());
+                data,
+                changes.image().dataNode(node).orElseThrow(),
+                copies.stream().map(request).toList());
     }
 
     private String name(NodeId node) {
-        return image.dataNode(node).map(DataNodeInfo::name).orElseThrow();
+        return changes.image().dataNode(node).map(DataNodeInfo::name).orElseThrow();
     }
 
     /**

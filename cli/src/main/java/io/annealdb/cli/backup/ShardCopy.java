@@ -3,8 +3,11 @@ package io.annealdb.cli.backup;
 import com.google.protobuf.ByteString;
 import io.annealdb.cli.backup.BackupManifest.StoredFile;
 import io.annealdb.cli.backup.BackupManifest.StoredShard;
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.HintRetries;
+import io.annealdb.image.ShardInfo;
 import io.annealdb.image.ShardPlace;
+import io.annealdb.points.Each;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.FileProto;
 import io.annealdb.proto.ShardFilesHead;
@@ -24,6 +27,7 @@ final class ShardCopy {
     private final Deque<NodeId> owners;
     private final List<NodeId> behind = new ArrayList<>(); // have refused for hints
     private final Map<ByteString, byte[]> deletes;
+    private ShardInfo asked; // whose owners these are
     private Optional<StoredShard> told = Optional.empty();
     private String why = "it has no owner";
 
@@ -39,6 +43,7 @@ final class ShardCopy {
             Map<ByteString, byte[]> deletes) {
         this.deletes = deletes;
         this.place = place;
+        this.asked = place.shard();
         this.earlier = earlier;
         this.owners = new ArrayDeque<>(owners);
     }
@@ -52,9 +57,23 @@ final class ShardCopy {
         return Optional.ofNullable(owners.peek());
     }
 
-    /** Why no owner has given it. */
-    String why() {
-        return "shard " + id() + " is not in it: " + why;
+    /** As {@link ChangedShards#whyMissing}. */
+    Optional<String> whyMissing(ChangedShards changes) {
+        return changes.whyMissing(place, why)
+                .map(reason -> "shard " + id() + " is not in it: " + reason);
+    }
+
+    /** Once no owner is left: if it has moved, its current ones are to be asked. */
+    void follow(ChangedShards changes) {
+        behind.clear();
+        Optional<ShardInfo> moved = changes.moved(asked);
+        if (moved.isPresent()) {
+            asked = moved.get();
+            owners.addAll(
+                    Each.filter(
+                            asked.ownerNodes(),
+                            node -> changes.image().dataNode(node).isPresent()));
+        }
     }
 
     /** What there is, without a byte of it. */

@@ -84,6 +84,7 @@ final class BackupCommand implements Callable<Integer> {
                 backup =
                         new Backup(
                                 image,
+                                cluster::image,
                                 cluster.data(),
                                 to.store(),
                                 rate.bytesPerSecond(),

@@ -2,6 +2,7 @@ package io.annealdb.cli.command;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import io.annealdb.cli.check.ShardScope;
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
@@ -83,9 +84,10 @@ final class ExportCommand implements Callable<Integer> {
                             measurements,
                             times.minTime(),
                             times.maxTime());
+            ChangedShards shards =
+                    new ChangedShards(cluster.image(), cluster::image, context.clock());
             List<String> missing =
-                    new Export(cluster.image(), cluster.data(), wanted, out)
-                            .run(context.terminal());
+                    new Export(shards, cluster.data(), wanted, out).run(context.terminal());
             missing.forEach(context.terminal()::note);
             return missing.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
         }

@@ -1,5 +1,6 @@
 package io.annealdb.cli.transfer;
 
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwedCopies;
@@ -20,7 +21,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -45,6 +49,7 @@ public final class Export {
             long maxTime) {}
 
     private final ClusterImage image;
+    private final ChangedShards changes;
     private final DataNodes data;
     private final Wanted wanted;
     private final OutputStream out;
@@ -54,8 +59,9 @@ public final class Export {
     private long bytes;
     private OwedCopies owed; // once points are written
 
-    public Export(ClusterImage image, DataNodes data, Wanted wanted, OutputStream out) {
-        this.image = image;
+    public Export(ChangedShards changes, DataNodes data, Wanted wanted, OutputStream out) {
+        this.image = changes.image();
+        this.changes = changes;
         this.data = data;
         this.wanted = wanted;
         this.out = out;
@@ -128,19 +134,50 @@ public final class Export {
     private void write(RetentionPolicyInfo policy) throws IOException {
         List<ShardGroupInfo> groups = new ArrayList<>(policy.groups());
         groups.sort(Comparator.comparingLong(group -> group.range().start()));
+        Map<ShardInfo, String> refused = new LinkedHashMap<>();
         for (ShardGroupInfo group : groups) {
             if (group.range().start() <= wanted.maxTime && wanted.minTime < group.range().end()) {
                 for (ShardInfo shard : group.shards()) {
-                    write(shard);
+                    write(shard).ifPresent(why -> refused.put(shard, why));
                 }
             }
         }
+        boolean anyMoved = true;
+        while (anyMoved && !refused.isEmpty() && changes.update()) {
+            anyMoved = writeMoved(refused);
+        }
+        refused.forEach(this::noteMissing);
+    }
+
+    /**
+     * Asks the current owners of those that have moved; whether there were any.
+     *
+     * @param refused shards with the owners that were asked, and the last one's reason
+     */
+    private boolean writeMoved(Map<ShardInfo, String> refused) throws IOException {
+        boolean any = false;
+        for (ShardInfo asked : List.copyOf(refused.keySet())) {
+            Optional<ShardInfo> moved = changes.moved(asked);
+            if (moved.isPresent()) {
+                any = true;
+                refused.remove(asked);
+                write(moved.get()).ifPresent(why -> refused.put(moved.get(), why));
+            }
+        }
+        return any;
+    }
+
+    private void noteMissing(ShardInfo shard, String refusal) {
+        changes.whyMissing(image.shard(shard.id()).orElseThrow(), refusal)
+                .ifPresent(why -> missing.add("shard " + shard.id() + " is left out: " + why));
     }
 
     /**
      * An owner that fails half-way has left whole lines; the next begins anew, which is as once.
+     *
+     * @return why no owner has given it; empty if one has
      */
-    private void write(ShardInfo shard) throws IOException {
+    private Optional<String> write(ShardInfo shard) throws IOException {
         ExportLinesRequest request =
                 ExportLinesRequest.newBuilder()
                         .setShardId(shard.id().value())
@@ -150,19 +187,18 @@ public final class Export {
                         .build();
         List<Owner> owners = new ArrayList<>(shard.owners());
         owners.sort(Comparator.comparing(owner -> owed.contains(shard.id(), owner.node())));
-        OwnersInTurn.read(
-                        image,
-                        owners,
-                        retries,
-                        node -> {
-                            Iterator<byte[]> runs = data.exportLines(node, request);
-                            while (runs.hasNext()) {
-                                put(runs.next());
-                            }
-                            if (owed.contains(shard.id(), node.id())) {
-                                missing.add(OwedCopies.warning(shard.id(), node.name()));
-                            }
-                        })
-                .ifPresent(why -> missing.add("shard " + shard.id() + " is left out: " + why));
+        return OwnersInTurn.read(
+                changes.image(),
+                owners,
+                retries,
+                node -> {
+                    Iterator<byte[]> runs = data.exportLines(node, request);
+                    while (runs.hasNext()) {
+                        put(runs.next());
+                    }
+                    if (owed.contains(shard.id(), node.id())) {
+                        missing.add(OwedCopies.warning(shard.id(), node.name()));
+                    }
+                });
     }
 }

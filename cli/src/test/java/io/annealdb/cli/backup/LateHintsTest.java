@@ -2,6 +2,7 @@ package io.annealdb.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwnersInTurn;
@@ -109,12 +110,11 @@ class LateHintsTest {
                         .build());
     }
 
-    private interface Command {
+    interface Command {
         void run(ClusterImage image, DataNodes data) throws IOException;
     }
 
-    private static void serve(DataNodeGrpc.DataNodeImplBase owner, Command command)
-            throws Exception {
+    static void serve(DataNodeGrpc.DataNodeImplBase owner, Command command) throws Exception {
         try (ThreadScheduler scheduler = new ThreadScheduler("served");
                 WireServer server =
                         WireServer.start(
@@ -190,7 +190,7 @@ class LateHintsTest {
                     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                     CopyRounds rounds =
                             new CopyRounds(
-                                    image,
+                                    new ChangedShards(image, () -> image, InstantSource.system()),
                                     data,
                                     new BlockFiles(new FolderStore(folder), 0),
                                     new AcknowledgedWrites(

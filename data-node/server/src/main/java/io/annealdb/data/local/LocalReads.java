@@ -179,7 +179,7 @@ public final class LocalReads implements ShardReads {
 
     private <T> T read(ShardId id, Needed needed, Opened<T> opened) {
         boolean asItIs = needed == Needed.ANY;
-        ClusterImage image = cluster.image();
+        ClusterImage image = imageWith(id);
         Optional<ShardPlace> place = places.of(image, id);
         Optional<Owner> owner = place.flatMap(known -> known.shard().owner(self));
         if (!asItIs && owner.isPresent() && owner.get().state() == OwnerState.LEAVING) {
@@ -208,6 +208,18 @@ public final class LocalReads implements ShardReads {
             throw damaged(id, e);
         } catch (IOException e) {
             throw new RefusedException("shard " + id + " on node " + self + ": " + e);
+        }
+    }
+
+    /** A coordinator may receive a new shard group a moment before its owners do. */
+    private ClusterImage imageWith(ShardId id) {
+        ClusterImage known = cluster.image();
+        try {
+            return id.value() < known.next().shard() || cluster.metaIsAway()
+                    ? known
+                    : cluster.linearizable();
+        } catch (MetaUnavailableException e) {
+            return cluster.image();
         }
     }
 

@@ -7,6 +7,8 @@ import io.annealdb.data.peer.Peer;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.points.ShardId;
+import io.annealdb.proto.EnsureGroups;
+import io.annealdb.proto.MetaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,24 @@ class ChangeReachesPeersTest {
     /** Versions of images do not compare: each owner that reports a new copy makes another. */
     private static List<ShardId> shards(ClusterImage image) {
         return image.shards().stream().map(place -> place.shard().id()).toList();
+    }
+
+    @Test
+    void anOwnerIsReadThatHasNotReceivedItsShardYet(@TempDir Path root) throws Exception {
+        try (RealCluster cluster = new RealCluster(root, 1).start(1).awaitCaughtUp()) {
+            cluster.createDatabase("db");
+            cluster.meta.muteWatches();
+            cluster.execute(
+                    MetaCommand.newBuilder()
+                            .setEnsureGroups(
+                                    EnsureGroups.newBuilder()
+                                            .setDatabase("db")
+                                            .setRetentionPolicy("autogen")
+                                            .addTimes(RealCluster.T0)));
+
+            assertThat(cluster.shards()).hasSize(1);
+            assertThat(cluster.values(1)).isEmpty();
+        }
     }
 
     @Test

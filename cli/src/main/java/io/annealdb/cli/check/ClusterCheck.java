@@ -272,7 +272,8 @@ public final class ClusterCheck {
                             listPointsMax,
                             message -> listing(shard).take(pair, message));
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+            Status.Code code = e.getStatus().getCode(); // a node that stops cancels its calls
+            if (code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED) {
                 throw new OwnerUnavailableException(lost(shard, pair), e.getMessage(), e);
             }
             throw e;

@@ -28,6 +28,7 @@ import io.annealdb.repair.ring.Hop;
 import io.annealdb.wire.Identity;
 import io.annealdb.wire.TransportSecurity;
 import io.annealdb.wire.WireServer;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,6 +55,7 @@ class ClusterCheckTest {
     private final AtomicInteger listings = new AtomicInteger();
     private volatile boolean successorIsAway;
     private volatile boolean largeAndWritten;
+    private volatile boolean sourceStops;
     private final AtomicInteger writes = new AtomicInteger();
 
     private final class Owner extends DataNodeGrpc.DataNodeImplBase implements Identity {
@@ -98,6 +100,10 @@ class ClusterCheckTest {
 
         @Override
         public void runHop(HopOrder order, StreamObserver<HopProgress> out) {
+            if (sourceStops) {
+                out.onError(Status.CANCELLED.asRuntimeException());
+                return;
+            }
             comparisons.incrementAndGet();
             listings.addAndGet(Long.signum(order.getListPointsMax()));
             HopReport report =
@@ -140,6 +146,13 @@ class ClusterCheckTest {
         assertThat(comparisons.get() < 2 * SHARDS)
                 .as("an owner is waited for once")
                 .isEqualTo(away);
+    }
+
+    @Test
+    void aNodeThatStopsInAComparisonIsUnreachable() throws IOException {
+        sourceStops = true;
+
+        assertThat(check()).hasSize(SHARDS).noneMatch(check -> check.unreachable().isEmpty());
     }
 
     @Test

@@ -8,14 +8,14 @@ final class BatchPoints {
 
     private final Rows rows;
 
-    /** Open addressing, at most a quarter full; a row's number plus one, or 0. */
+    /** Open addressing, at most half full; a row's number plus one, or 0. */
     private final int[] slots;
 
     private final int shift;
 
     BatchPoints(Rows rows) {
         this.rows = rows;
-        slots = new int[Integer.highestOneBit(rows.size()) * 8];
+        slots = new int[Integer.highestOneBit(rows.size()) * 4];
         shift = Long.SIZE - Integer.numberOfTrailingZeros(slots.length);
         for (int row = 0; row < rows.size(); row++) {
             int slot = home(rows.seriesIndex(row), rows.time(row));

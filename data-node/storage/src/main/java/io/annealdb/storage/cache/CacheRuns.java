@@ -25,7 +25,7 @@ public final class CacheRuns {
     private final long lastPlace;
     private Map<Integer, long[]> byShape; // null until it is needed
 
-    /** Beside the places, where all rows have one layout and came in order; else null. */
+    /** Beside the places, where all rows have one layout; else null. */
     private long[] knownTimes;
 
     private CacheRuns(RowCache cache, long[] places, int first, boolean unique, long lastPlace) {
@@ -132,7 +132,7 @@ public final class CacheRuns {
                 places[--first] = place;
             }
         }
-        return ordered(cache, places, first, false, CachedSeries.NO_ROW);
+        return ordered(cache, places, first, CachedSeries.NO_ROW);
     }
 
     /** Those of them with a time in {@code [from, to]}. */
@@ -160,15 +160,35 @@ public final class CacheRuns {
                 picked[count++] = places[i];
             }
         }
-        return ordered(cache, Arrays.copyOf(picked, count), 0, false, CachedSeries.NO_ROW);
+        return ordered(cache, Arrays.copyOf(picked, count), 0, CachedSeries.NO_ROW);
     }
 
-    static CacheRuns ordered(
-            RowCache cache, long[] places, int first, boolean sorted, long lastPlace) {
-        if (!sorted) {
-            PlaceSort.byTimeAndStamp(cache, places, first);
+    private static CacheRuns ordered(RowCache cache, long[] places, int first, long lastPlace) {
+        long[] times = new long[places.length];
+        for (int i = first; i < places.length; i++) {
+            times[i] = cache.time(places[i]);
         }
-        boolean unique = sorted || isUnique(cache, places, first);
+        return ordered(cache, places, times, first, false, lastPlace);
+    }
+
+    /**
+     * @param times of the places; sorted with them
+     * @param sorted whether the times ascend strictly
+     */
+    static CacheRuns ordered(
+            RowCache cache,
+            long[] places,
+            long[] times,
+            int first,
+            boolean sorted,
+            long lastPlace) {
+        boolean unique = true;
+        if (!sorted) {
+            PlaceSort.byTimeAndStamp(cache, places, times, first);
+            for (int i = first + 1; unique && i < times.length; i++) {
+                unique = times[i - 1] < times[i];
+            }
+        }
         return new CacheRuns(cache, places, first, unique, lastPlace);
     }
 
@@ -287,7 +307,7 @@ public final class CacheRuns {
         }
         long[] all = Arrays.copyOf(older, older.length + rows());
         System.arraycopy(places, first, all, older.length, rows());
-        return ordered(cache, all, 0, false, Math.max(lastPlace, Longs.max(older)));
+        return ordered(cache, all, 0, Math.max(lastPlace, Longs.max(older)));
     }
 
     /** Shapes that occur. */

@@ -20,28 +20,23 @@ final class PlaceSort {
         this.times = times;
     }
 
-    static void byTimeAndStamp(RowCache cache, long[] places, int first) {
-        int count = places.length - first;
-        long[] sorting = new long[count];
-        System.arraycopy(places, first, sorting, 0, count);
-        long[] times = new long[count];
-        for (int i = 0; i < count; i++) {
-            times[i] = cache.time(sorting[i]);
+    /** Sorts both from {@code first} on; the times are those of the places. */
+    static void byTimeAndStamp(RowCache cache, long[] places, long[] times, int first) {
+        PlaceSort sort = new PlaceSort(cache, places, times);
+        if (!sort.mergeStretches(first)) {
+            sort.mergeBottomUp(first);
+            System.arraycopy(sort.places, first, places, first, places.length - first);
+            System.arraycopy(sort.times, first, times, first, places.length - first);
         }
-        PlaceSort sort = new PlaceSort(cache, sorting, times);
-        if (!sort.mergeStretches()) {
-            sort.mergeBottomUp();
-        }
-        System.arraycopy(sort.places, 0, places, first, count);
     }
 
     /** False if too much would have to be moved; what is done by then counts. */
-    private boolean mergeStretches() {
-        long movable = (long) MOVES_MAX * times.length;
-        int sorted = stretchEnd(0);
+    private boolean mergeStretches(int first) {
+        long movable = (long) MOVES_MAX * (times.length - first);
+        int sorted = stretchEnd(first);
         while (sorted < times.length) {
             int end = stretchEnd(sorted);
-            int from = firstAbove(sorted);
+            int from = firstAbove(first, sorted);
             movable -= end - from;
             if (movable < 0) {
                 return false;
@@ -52,7 +47,7 @@ final class PlaceSort {
         return true;
     }
 
-    /** Behind the ascending stretch that begins here. */
+    /** After the ascending stretch that begins here. */
     private int stretchEnd(int from) {
         int at = from + 1;
         while (at < times.length && compare(at - 1, at) <= 0) {
@@ -61,9 +56,9 @@ final class PlaceSort {
         return Math.min(at, times.length);
     }
 
-    /** The first row of those before {@code row}, which are sorted, that belongs behind it. */
-    private int firstAbove(int row) {
-        int low = 0;
+    /** The first row of those before {@code row}, which are sorted, that belongs after it. */
+    private int firstAbove(int first, int row) {
+        int low = first;
         int high = row;
         while (low < high) {
             int middle = low + high >>> 1;
@@ -96,11 +91,11 @@ final class PlaceSort {
         }
     }
 
-    private void mergeBottomUp() {
+    private void mergeBottomUp(int first) {
         int count = times.length;
         PlaceSort to = new PlaceSort(cache, new long[count], new long[count]);
-        for (int width = 1; width < count; width *= 2) {
-            for (int low = 0; low < count; low += 2 * width) {
+        for (int width = 1; width < count - first; width *= 2) {
+            for (int low = first; low < count; low += 2 * width) {
                 int middle = Math.min(count, low + width);
                 merge(to, low, middle, Math.min(count, low + 2 * width));
             }

@@ -144,8 +144,8 @@ public final class RowWalk {
         }
         long last = first == places.length ? after : places[places.length - 1];
         CacheRuns runs =
-                CacheRuns.ordered(cache, places, first, sorted, last)
-                        .withTimes(sorted && oneLayout ? times : null);
+                CacheRuns.ordered(cache, places, times, first, sorted, last)
+                        .withTimes(oneLayout ? times : null);
         places = null; // a list of walks is not to keep the rows of all
         times = null;
         return runs.with(older);

@@ -82,7 +82,9 @@ class OvertakenRowsTest {
         List<Long> sorted() {
             long[] places = new long[rows.arrived.size() + 3];
             System.arraycopy(rows.places(), 0, places, 3, rows.arrived.size());
-            PlaceSort.byTimeAndStamp(rows.cache, places, 3);
+            long[] times = Arrays.stream(places).map(rows.cache::time).toArray();
+            PlaceSort.byTimeAndStamp(rows.cache, places, times, 3);
+            assertThat(times).isEqualTo(Arrays.stream(places).map(rows.cache::time).toArray());
             return Arrays.stream(places, 3, places.length).boxed().toList();
         }
 

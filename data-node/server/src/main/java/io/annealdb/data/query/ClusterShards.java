@@ -5,6 +5,7 @@ import io.annealdb.data.image.ClusterView;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.Peers;
 import io.annealdb.data.peer.ShardReads;
+import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
@@ -21,12 +22,15 @@ import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The shards of the cluster as queries see them. Any thread may use it. */
@@ -38,6 +42,7 @@ final class ClusterShards {
     private final Peers peers;
     private final OwnerChoice owners;
     private final Executor helpers;
+    private final InstantSource clock;
     private final KnownNames known = new KnownNames(Runtime.getRuntime().maxMemory() / 48);
 
     /**
@@ -52,7 +57,9 @@ final class ClusterShards {
             Function<ShardId, String> ownTrouble,
             Peers peers,
             OwnerChoice owners,
-            Executor helpers) {
+            Executor helpers,
+            InstantSource clock) {
+        this.clock = clock;
         this.cluster = cluster;
         this.self = self;
         this.own = own;
@@ -96,10 +103,12 @@ final class ClusterShards {
                 boolean overlaps =
                         group.range().start() <= maxTime && minTime < group.range().end();
                 for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
+                    BooleanSupplier expired =
+                            () -> hasExpired(database, policy.name(), group, shard);
                     if (readings.mode() == ReadMode.CLUSTER) {
-                        sources.add(anyOwner(group.range(), shard));
+                        sources.add(anyOwner(group.range(), shard).emptyOnce(expired));
                     } else if (shard.owner(self).isPresent()) {
-                        sources.add(ownCopy(group.range(), shard));
+                        sources.add(ownCopy(group.range(), shard).emptyOnce(expired));
                     }
                 }
             }
@@ -172,6 +181,17 @@ final class ClusterShards {
             }
             return source;
         }
+    }
+
+    /** Whether meta has dropped it, and its policy keeps no points of its time. */
+    private boolean hasExpired(
+            String database, String policy, ShardGroupInfo group, ShardInfo shard) {
+        ClusterImage image = cluster.image();
+        long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        return image.shard(shard.id()).isEmpty()
+                && image.policy(database, policy)
+                        .filter(current -> current.expired(group.range(), now))
+                        .isPresent();
     }
 
     private RetentionPolicyInfo policy(String database, String retentionPolicy) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
  *
  * <pre>
  *   WHOLE: owner 1 ── fails ─▶ owner 2 ─ … ── none is whole ─▶ AS IT IS, noted ── none answers ─▶ left out, noted
- *              ▲                              └── one owns it no more ─▶ the owners of now, once
+ *              ▲                              └── one owns it no more ─▶ the current owners, once
  *              └────────────────────────────────────────────────────────────┘
  * </pre>
  *
@@ -58,6 +59,7 @@ final class FailoverShardSource implements ShardSource {
     private final Set<ResumingScan> scans = new HashSet<>();
     private List<NodeId> owners;
     private Predicate<NodeId> hasDebt = owner -> false;
+    private BooleanSupplier hasExpired = () -> false;
 
     /** Null before the first choice, and when nobody is left. */
     private NodeId current;
@@ -78,7 +80,7 @@ final class FailoverShardSource implements ShardSource {
     /**
      * @param times of the shard's group
      * @param owners in the order in which they are to be tried
-     * @param later asks meta for the owners of now; empty if they are the same
+     * @param later asks meta for the current owners; empty if they are the same
      * @param helpers begin scans that are read soon
      */
     FailoverShardSource(
@@ -103,6 +105,12 @@ final class FailoverShardSource implements ShardSource {
     /** Before the first read: a copy with a debt is read like a whole one, but noted. */
     FailoverShardSource notingDebts(Predicate<NodeId> ofCopy) {
         hasDebt = ofCopy;
+        return this;
+    }
+
+    /** Before the first read: a shard that expires while the statement runs is not missing. */
+    FailoverShardSource emptyOnce(BooleanSupplier expired) {
+        hasExpired = expired;
         return this;
     }
 
@@ -305,6 +313,10 @@ final class FailoverShardSource implements ShardSource {
                 owners = now.get();
                 current = next();
             }
+        }
+        if (current == null && hasExpired.getAsBoolean()) {
+            nobody = true;
+            return false;
         }
         if (current == null && !asItIs) {
             // What a copy that is not whole can tell is better than nothing, if it is called so.

@@ -51,7 +51,8 @@ public final class OwnSelects implements Statements {
                         shard -> "",
                         peers,
                         OwnerChoice.unwatched(self, new PeerHealth(unseen)),
-                        work -> {});
+                        work -> {},
+                        clock);
         this.running = new QueryRegistry(self, QuerySettings.UNBOUNDED, clock, unseen);
         this.clock = clock;
     }

@@ -95,7 +95,8 @@ public final class StatementExecutor implements Statements {
             InstantSource clock,
             RandomGenerator random,
             Executor helpers) {
-        this.shards = new ClusterShards(cluster, self, own, ownTrouble, peers, choice, helpers);
+        this.shards =
+                new ClusterShards(cluster, self, own, ownTrouble, peers, choice, helpers, clock);
         this.cluster = cluster;
         this.atMeta =
                 new ClusterChanges(

@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 /**
  * Compares the replicas of shards, changing nothing. While a shard is written to, its owners differ
  * for a moment; so a difference in a shard whose roots are moving counts only if some of its points
- * lack again one write timeout later ({@link StandingDifference}).
+ * are missing again one write timeout later ({@link StandingDifference}).
  */
 public final class ClusterCheck {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
@@ -215,7 +215,8 @@ public final class ClusterCheck {
                 place ->
                         new StandingDifference(
                                 look.check(place, roots, pairs.apply(place)),
-                                look.listing(id(place)).byPair()));
+                                look.listing(id(place)).byPair(),
+                                look.listing(id(place)).deletes()));
     }
 
     private static List<ShardPlace> different(List<ShardPlace> places, List<ShardCheck> checks) {

@@ -1,24 +1,29 @@
 package io.annealdb.repair.check;
 
+import io.annealdb.points.Delete;
 import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.repair.preview.DeleteKnowledge;
 import io.annealdb.repair.preview.DifferingPoints;
 import io.annealdb.repair.ring.Hop;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tells what is lacking from what is under way, of a shard that is written to: a difference is real
- * if it stands in two looks one write timeout apart (rules.md R8). Points are compared by name, not
- * by number, since at each moment as many others are under way. Pure.
+ * Tells what is missing from what is under way, of a shard that is written to: a difference is real
+ * if it stands in two looks one write timeout apart (rules.md R8). Points and deletes are compared
+ * by name, not by number, since at each moment as many others are under way. Pure.
  *
  * @param check what was found
  * @param points which points each pair's comparison has listed
+ * @param deletes which deletes each pair's comparison has listed
  */
-public record StandingDifference(ShardCheck check, Map<Hop, DifferingPoints> points) {
+public record StandingDifference(
+        ShardCheck check, Map<Hop, DifferingPoints> points, DeleteKnowledge deletes) {
     private static final long[] NONE = {};
 
     public StandingDifference {
@@ -44,11 +49,23 @@ public record StandingDifference(ShardCheck check, Map<Hop, DifferingPoints> poi
         }
         return earlier.check.differences().stream()
                 .filter(before -> before.pair().equals(now.pair()))
-                .anyMatch(before -> deletesStand(before, now) || pointsStand(now.pair(), earlier));
+                .anyMatch(
+                        before ->
+                                deletesStand(before, now, earlier)
+                                        || pointsStand(now.pair(), earlier));
     }
 
-    private static boolean deletesStand(PairDifference before, PairDifference now) {
-        return before.difference().missingDeletes() > 0 && now.difference().missingDeletes() > 0;
+    private boolean deletesStand(
+            PairDifference before, PairDifference now, StandingDifference earlier) {
+        if (before.difference().missingDeletes() == 0 || now.difference().missingDeletes() == 0) {
+            return false;
+        }
+        Set<Delete> here = deletes.missing(now.pair());
+        Set<Delete> there = earlier.deletes.missing(now.pair());
+        boolean listed =
+                here.size() >= now.difference().missingDeletes()
+                        && there.size() >= before.difference().missingDeletes();
+        return !listed || !Collections.disjoint(here, there);
     }
 
     private boolean pointsStand(Hop pair, StandingDifference earlier) {

@@ -18,25 +18,36 @@ import java.util.TreeMap;
  * many that every owner is of one of them and all hang together.
  */
 public final class DeleteKnowledge {
-    private record Compared(Hop pair, Set<Delete> lacked, Set<Delete> unknown) {}
+    private record Compared(Hop pair, Set<Delete> missing, Set<Delete> unknown) {}
 
     private final List<Compared> compared = new ArrayList<>();
 
     /**
      * Two owners were compared.
      *
-     * @param lacked deletes that the pair's second lacks
-     * @param unknown deletes that its first lacks
+     * @param missing deletes that the pair's second is missing
+     * @param unknown deletes that its first is missing
      */
-    public void note(Hop pair, Collection<Delete> lacked, Collection<Delete> unknown) {
-        compared.add(new Compared(pair, Set.copyOf(lacked), Set.copyOf(unknown)));
+    public void note(Hop pair, Collection<Delete> missing, Collection<Delete> unknown) {
+        compared.add(new Compared(pair, Set.copyOf(missing), Set.copyOf(unknown)));
     }
 
-    /** Deletes that some owner lacks. */
+    /** Deletes that a pair's second is missing. */
+    public Set<Delete> missing(Hop pair) {
+        Set<Delete> all = new HashSet<>();
+        for (Compared each : compared) {
+            if (each.pair.equals(pair)) {
+                all.addAll(each.missing);
+            }
+        }
+        return all;
+    }
+
+    /** Deletes that some owner is missing. */
     public Set<Delete> differing() {
         Set<Delete> all = new LinkedHashSet<>();
         for (Compared each : compared) {
-            all.addAll(each.lacked);
+            all.addAll(each.missing);
             all.addAll(each.unknown);
         }
         return all;
@@ -62,7 +73,7 @@ public final class DeleteKnowledge {
     private static void learn(Compared each, Delete delete, Map<NodeId, Boolean> knows) {
         NodeId first = each.pair.from();
         NodeId second = each.pair.to();
-        if (each.lacked.contains(delete)) {
+        if (each.missing.contains(delete)) {
             knows.put(first, true);
             knows.put(second, false);
         } else if (each.unknown.contains(delete)) {

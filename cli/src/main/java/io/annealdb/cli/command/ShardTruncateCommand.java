@@ -1,6 +1,7 @@
 package io.annealdb.cli.command;
 
 import io.annealdb.cli.check.ShardScope;
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.report.TruncatedReport;
@@ -12,6 +13,7 @@ import io.annealdb.proto.CutGroups;
 import io.annealdb.proto.GroupCutProto;
 import io.annealdb.proto.MetaCommand;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -40,9 +42,10 @@ final class ShardTruncateCommand implements Callable<Integer> {
         try (ClusterConnection connection = shard.connect()) {
             ClusterImage image = connection.image();
             database.ifPresent(name -> ShardScope.requireDatabase(image, name));
+            InstantSource clock = shard.context().clock();
+            ChangedShards changes = new ChangedShards(image, connection::image, clock);
             List<HotGroup> hot =
-                    new HotGroups(connection.data(), image, shard.context().clock().instant())
-                            .of(database);
+                    new HotGroups(connection.data(), changes, clock.instant()).of(database);
             CutGroups.Builder cuts = CutGroups.newBuilder();
             for (HotGroup each : hot) {
                 each.cut()

@@ -1,10 +1,10 @@
 package io.annealdb.cli.truncate;
 
+import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.connect.DataNodes;
 import io.annealdb.cli.connect.HintRetries;
 import io.annealdb.cli.connect.OwnersInTurn;
 import io.annealdb.cli.context.CommandFailure;
-import io.annealdb.image.ClusterImage;
 import io.annealdb.image.DatabaseInfo;
 import io.annealdb.image.RetentionPolicyInfo;
 import io.annealdb.image.ShardGroupInfo;
@@ -44,13 +44,13 @@ public final class HotGroups {
             Optional<Long> cut) {}
 
     private final DataNodes data;
-    private final ClusterImage image;
+    private final ChangedShards changes;
     private final long now;
     private final HintRetries retries = new HintRetries(HINT_PAUSES_MAX);
 
-    public HotGroups(DataNodes data, ClusterImage image, Instant now) {
+    public HotGroups(DataNodes data, ChangedShards changes, Instant now) {
         this.data = data;
-        this.image = image;
+        this.changes = changes;
         this.now = now.toEpochMilli() * 1_000_000;
     }
 
@@ -59,7 +59,7 @@ public final class HotGroups {
      */
     public List<HotGroup> of(Optional<String> wanted) throws IOException {
         List<HotGroup> found = new ArrayList<>();
-        for (DatabaseInfo database : image.databases()) {
+        for (DatabaseInfo database : changes.image().databases()) {
             if (wanted.map(database.name()::equals).orElse(!database.name().equals(INTERNAL))) {
                 for (RetentionPolicyInfo policy : database.policies()) {
                     Optional<ShardGroupInfo> group = policy.groupAt(now);
@@ -69,7 +69,16 @@ public final class HotGroups {
                 }
             }
         }
+        found.removeIf(this::wasDropped);
         return found;
+    }
+
+    private boolean wasDropped(HotGroup hot) {
+        return changes.image()
+                .policy(hot.database().name(), hot.policy().name())
+                .flatMap(policy -> policy.groupAt(now))
+                .filter(group -> group.id() == hot.group().id())
+                .isEmpty();
     }
 
     private Optional<Long> cut(ShardGroupInfo group) throws IOException {
@@ -91,8 +100,9 @@ public final class HotGroups {
                         .setMaxTime(maxTime)
                         .build();
         long[] newest = {minTime - AHEAD.toNanos()};
-        OwnersInTurn.read(
-                        image,
+        Optional<String> refusal =
+                OwnersInTurn.read(
+                        changes.image(),
                         shard.owners(),
                         retries,
                         node -> {
@@ -100,17 +110,21 @@ public final class HotGroups {
                             while (runs.hasNext()) {
                                 newest[0] = Math.max(newest[0], newestOf(runs.next(), maxTime));
                             }
-                        })
-                .ifPresent(
-                        why -> {
-                            throw CommandFailure.failed(
-                                    "shard "
-                                            + shard.id()
-                                            + " cannot be read: "
-                                            + why
-                                            + ". Nothing is changed; start one of its owners.");
                         });
-        return newest[0];
+        if (refusal.isEmpty()) {
+            return newest[0];
+        }
+        changes.update();
+        Optional<ShardInfo> moved = changes.moved(shard);
+        if (moved.isPresent()) {
+            return newest(moved.get(), minTime, maxTime);
+        }
+        if (changes.image().shard(shard.id()).isEmpty()) {
+            return minTime - AHEAD.toNanos(); // dropped
+        }
+        throw CommandFailure.failed(
+                "shard %s cannot be read: %s. Nothing is changed; start one of its owners."
+                        .formatted(shard.id(), refusal.get()));
     }
 
     /** Of lines of line protocol: each ends with its time. */

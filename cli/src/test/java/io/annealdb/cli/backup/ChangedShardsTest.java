@@ -1,12 +1,14 @@
 package io.annealdb.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.cli.connect.ChangedShards;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.cli.terminal.Terminals;
 import io.annealdb.cli.transfer.Export;
+import io.annealdb.cli.truncate.HotGroups;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.proto.DataNodeGrpc;
 import io.annealdb.proto.ExportLinesRequest;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +162,28 @@ class ChangedShardsTest {
                                     why.isEmpty()
                                             ? List.of()
                                             : List.of("shard 5 is left out: " + why));
+                });
+        assertThat(calls).hasValue(asked);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = CASES)
+    void aTruncation(Change change, int asked, String why) throws Exception {
+        LateHintsTest.serve(
+                owners,
+                (image, data) -> {
+                    ChangedShards shards =
+                            new ChangedShards(
+                                    image, () -> after(image, change), InstantSource.system());
+                    HotGroups groups = new HotGroups(data, shards, Instant.EPOCH);
+
+                    if (why.contains(REFUSAL)) {
+                        assertThatThrownBy(() -> groups.of(Optional.empty()))
+                                .hasMessageContaining(why);
+                    } else {
+                        assertThat(groups.of(Optional.empty()))
+                                .hasSize(change == Change.MOVED ? 1 : 0);
+                    }
                 });
         assertThat(calls).hasValue(asked);
     }

@@ -153,7 +153,15 @@ class LateHintsTest {
         serve(
                 owner,
                 (image, data) ->
-                        assertThat(new HotGroups(data, image, Instant.EPOCH).of(Optional.empty()))
+                        assertThat(
+                                        new HotGroups(
+                                                        data,
+                                                        new ChangedShards(
+                                                                image,
+                                                                () -> image,
+                                                                InstantSource.system()),
+                                                        Instant.EPOCH)
+                                                .of(Optional.empty()))
                                 .extracting(HotGroups.HotGroup::cut)
                                 .containsExactly(Optional.of(Duration.ofMinutes(1).toNanos())));
 

@@ -38,6 +38,15 @@ public final class HeldBytes {
         }
     }
 
+    /** It takes so much altogether, which may be less than was notified. */
+    public void shrinkTo(long bytes) {
+        long fewer = notified - bytes;
+        if (fewer >= NOTICED_BYTES) {
+            notified = bytes;
+            holding.accept(-fewer);
+        }
+    }
+
     /** It is garbage from here on. */
     public void release() {
         long bytes = notified;

@@ -220,6 +220,19 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::totals).sum();
     }
 
+    long totalsBytes() {
+        return shards().mapToLong(FakeShard::totalsBytes).sum();
+    }
+
+    /** Whether no shard is computing totals. */
+    boolean isIdle() {
+        return shards().noneMatch(FakeShard::isTotaling);
+    }
+
+    void ignoreQuantilePassesInOneShard() {
+        shards().findFirst().orElseThrow().ignoreQuantilePasses();
+    }
+
     int questions() {
         return shards().mapToInt(FakeShard::questions).sum();
     }

@@ -24,6 +24,8 @@ import io.annealdb.points.TimeRange;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.QuantilePass;
+import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +67,9 @@ final class FakeShard implements ShardSource, ShardContent {
     private int passes;
     private boolean countsExactly = true;
     private boolean large;
+    private boolean totaling;
+    private boolean ignoresPasses;
+    private long totalsBytes;
     private long pagesBytes;
     private int widestScan;
 
@@ -278,7 +283,9 @@ final class FakeShard implements ShardSource, ShardContent {
     public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
         ScanCost cost = cost(scan.series(), scan.minTime(), scan.maxTime());
         return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
-                .filter(estimate -> !large && series(scan.series()).size() <= seriesMax);
+                .filter(
+                        estimate ->
+                                (!large || totaling) && series(scan.series()).size() <= seriesMax);
     }
 
     /** From here on it answers no short read. */
@@ -349,16 +356,46 @@ final class FakeShard implements ShardSource, ShardContent {
         totals++;
         subqueries += asked.what().subquery().isPresent() ? 1 : 0;
         Aggregation there = Aggregation.decode(asked.what().encode());
-        return (A)
-                sent(
-                        asked.what(),
-                        new Question.Totals(asked.series(), there)
-                                .answer(this, Question.Means.ALONE));
+        QuantilePass pass = ignoresPasses ? QuantilePass.WHOLE : sent(asked.pass());
+        totaling = true;
+        try {
+            Question.Totals received = new Question.Totals(asked.series(), there).in(pass);
+            return (A) sent(asked.what(), received.answer(this, Question.Means.ALONE));
+        } finally {
+            totaling = false;
+        }
     }
 
-    private static GroupTotals sent(Aggregation what, GroupTotals totals) {
+    private static QuantilePass sent(QuantilePass pass) {
+        return pass == QuantilePass.WHOLE
+                ? pass
+                : new QuantilePass(
+                        pass.sampledMin(),
+                        pass.ranges().map(some -> QuantileRanges.decode(some.encode())),
+                        pass.picked());
+    }
+
+    /** As a node of an earlier release. */
+    void ignoreQuantilePasses() {
+        ignoresPasses = true;
+    }
+
+    boolean isTotaling() {
+        return totaling;
+    }
+
+    long totalsBytes() {
+        return totalsBytes;
+    }
+
+    private GroupTotals sent(Aggregation what, GroupTotals totals) {
         GroupTotals arrived = new GroupTotals(what, bytes -> {});
-        totals.encode(64).forEachRemaining(part -> arrived.merge(GroupTotals.decode(what, part)));
+        totals.encode(64)
+                .forEachRemaining(
+                        part -> {
+                            totalsBytes += part.length;
+                            arrived.merge(GroupTotals.decode(what, part));
+                        });
         totals.close();
         return arrived;
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * What a statement makes of the rows of its groups.
@@ -239,6 +240,30 @@ public record Aggregation(
     /** Whether a state grows with the different values of its bucket, and can be sent. */
     boolean keepsValues() {
         return Iterables.any(calls, this::keepsValues);
+    }
+
+    public static boolean isQuantile(Aggregate call) {
+        return (call.function().equals("median") || call.function().equals("percentile"))
+                && call.argument().field();
+    }
+
+    /** The places of the calls that are medians or percentiles. */
+    int[] quantileCalls() {
+        return IntStream.range(0, calls.size()).filter(at -> isQuantile(calls.get(at))).toArray();
+    }
+
+    /**
+     * Whether the values of quantiles may be most of its cost, so that it pays to read them twice.
+     */
+    public boolean mayTakeTwoPasses() {
+        int quantiles = 0;
+        for (Aggregate call : calls) {
+            if (keepsValues(call) != isQuantile(call)) {
+                return false;
+            }
+            quantiles += isQuantile(call) ? 1 : 0;
+        }
+        return quantiles > 0 && fields().size() <= 2 * quantiles;
     }
 
     /** Whether a state has the points of top() or bottom(). */

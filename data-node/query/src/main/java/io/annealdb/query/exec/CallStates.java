@@ -1,8 +1,10 @@
 package io.annealdb.query.exec;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
+import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +74,11 @@ final class CallStates {
         made.add(state);
         valueBytes[call] = state.mayKeepValues() ? 0 : NEVER_COUNTED;
         return state;
+    }
+
+    boolean isThinned() {
+        return Iterables.any(
+                made, state -> state instanceof QuantilePartial keys && keys.isThinned());
     }
 
     PortablePartial portable(int call) {

@@ -56,6 +56,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     private int ofSeries;
     private boolean noticeWaits; // for the end of that series
     private long rows;
+    private List<QuantileThinning> thinning = List.of();
+    private boolean thinnedOnDisk;
 
     /** Of all groups that have rows. */
     public GroupTotals(Aggregation what, Holding holding) {
@@ -103,6 +105,17 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return reader;
     }
 
+    /** Before a shard's rows come. */
+    GroupTotals thinnedBy(List<QuantileThinning> steps) {
+        thinning = steps;
+        return this;
+    }
+
+    /** Whether a {@link QuantilePass} has left out values. */
+    public boolean isThinned() {
+        return thinnedOnDisk || groups != null && groups.shared().calls().isThinned();
+    }
+
     /** Whether it has no group at all. */
     public boolean isEmpty() {
         return runs == null && (groups == null || groups.size() == 0);
@@ -145,13 +158,24 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         SeriesColumns columns = reader().read(run);
         SeriesColumns counted =
                 what.filtersRows() ? what.filter().counted(columns, false) : columns;
+        for (int step = 0; step < thinning.size(); step++) {
+            thinning.get(step).read(run.size());
+        }
         if (counted.size() > 0) {
             rows += needsOneRow ? 1 : counted.size();
             for (SeriesColumns step : RunSteps.of(counted, what, holding)) {
                 int group = group(step.series());
                 groups().add(group, step);
+                thin(group, step);
                 noticeFilled(group, false);
             }
+        }
+    }
+
+    private void thin(int group, SeriesColumns run) {
+        if (!thinning.isEmpty()) {
+            thinning.forEach(step -> step.added(groups(), group, run));
+            held.shrinkTo(groups().heapBytes());
         }
     }
 
@@ -265,6 +289,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (runs == null) {
             runs = new GroupRuns(what, beside, holding.spill());
         }
+        thinnedOnDisk = isThinned();
         runs.add(groups());
         groups = closed ? groups().withoutRows() : new HeldGroups(what, beside);
         series = null;
@@ -330,6 +355,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (holding.spill() == others.holding.spill()) {
             writeDown(); // rows that came before theirs
             runs.addAll(others.runs);
+            thinnedOnDisk |= others.thinnedOnDisk;
         } else {
             others.runs.merged(true).forEachRemaining(this::merge);
         }
@@ -385,6 +411,15 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return read;
     }
 
+    /** All groups, some at a time and in any order; they can be read afterwards. */
+    Iterator<HeldGroups> preview() {
+        if (runs == null) {
+            return Iterators.singletonIterator(groups());
+        }
+        writeDown();
+        return runs.merged(ascending);
+    }
+
     /** The groups that were met, in order; not all of them need have a result. */
     public Iterator<GroupKey> keys() {
         return read().keys();
@@ -402,7 +437,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     }
 
     /** A percentile without a state of its own has that of the median. */
-    private int indexOf(Aggregate call) {
+    int indexOf(Aggregate call) {
         if (indexes == null) {
             indexes = new HashMap<>();
             for (int i = 0; i < what.calls().size(); i++) {

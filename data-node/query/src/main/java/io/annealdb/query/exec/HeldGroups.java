@@ -117,7 +117,8 @@ final class HeldGroups {
         return cutter().bucket(minTime) == cutter().bucket(maxTime);
     }
 
-    private RunCutter cutter() {
+    /** It has cut the run that was added last. */
+    RunCutter cutter() {
         if (cutter == null) {
             cutter = new RunCutter(what.times(), !beside.ofSubquery());
         }

@@ -427,13 +427,21 @@ public sealed interface Question<A> {
      * @param progress as that of a scan
      */
     record Totals(
-            SeriesPredicate series, Aggregation what, long heldMax, Optional<ScanProgress> progress)
+            SeriesPredicate series,
+            Aggregation what,
+            long heldMax,
+            Optional<ScanProgress> progress,
+            QuantilePass pass)
             implements Question<GroupTotals> {
         /** Of totals that keep values and are sent: a group goes in one message. */
         private static final long SENT_BYTES_MAX = 32 << 20;
 
         public Totals(SeriesPredicate series, Aggregation what) {
-            this(series, what, Long.MAX_VALUE, Optional.empty());
+            this(series, what, Long.MAX_VALUE, Optional.empty(), QuantilePass.WHOLE);
+        }
+
+        public Totals in(QuantilePass other) {
+            return other == pass ? this : new Totals(series, what, heldMax, progress, other);
         }
 
         /** The same for a caller who merges the totals of all shards that are asked. */
@@ -447,7 +455,8 @@ public sealed interface Question<A> {
                             heldMax,
                             Optional.of(
                                     new ScanProgress(
-                                            edge == RowSink.Edge.FIRST, Optional.of(what.tags()))));
+                                            edge == RowSink.Edge.FIRST, Optional.of(what.tags()))),
+                            pass);
         }
 
         @Override
@@ -464,7 +473,7 @@ public sealed interface Question<A> {
         @Override
         public Totals within(long bytesMax) {
             return what.keepsValues()
-                    ? new Totals(series, what, Math.min(bytesMax, SENT_BYTES_MAX), progress)
+                    ? new Totals(series, what, Math.min(bytesMax, SENT_BYTES_MAX), progress, pass)
                     : this;
         }
 
@@ -490,10 +499,15 @@ public sealed interface Question<A> {
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
         public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
+            return of(rows, ThinningChoice.ofSentRows(this).steps(), holding);
+        }
+
+        GroupTotals of(
+                Iterator<SeriesColumns> rows, List<QuantileThinning> thinning, Holding holding) {
             if (what.innerCalls().isPresent()) {
                 return ofResults(sink -> rows.forEachRemaining(sink::take), holding);
             }
-            GroupTotals totals = new GroupTotals(what, holding);
+            GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
             while (rows.hasNext()) {
                 holding.accept(0);
                 totals.take(rows.next());

@@ -37,6 +37,7 @@ final class TotalsScan {
     }
 
     GroupTotals of(ShardContent copy, Question.Means means) {
+        ThinningChoice thinning = ThinningChoice.of(question, copy);
         int partsMax =
                 what.keepsValues() || what.picksPoints()
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
@@ -48,7 +49,7 @@ final class TotalsScan {
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
         for (ShardContent.Part part : scanned) {
-            parts.add(() -> total(part, rowByRow));
+            parts.add(() -> total(part, rowByRow, thinning.steps()));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
         GroupTotals all = new GroupTotals(what, holding);
@@ -81,14 +82,15 @@ final class TotalsScan {
         return what.tags().isEmpty() ? copy.nearEdge(all, earliest, filter::isMetByAny) : all;
     }
 
-    private GroupTotals total(ShardContent.Part part, boolean rowByRow) {
+    private GroupTotals total(
+            ShardContent.Part part, boolean rowByRow, List<QuantileThinning> thinning) {
         if (what.innerCalls().filter(calls -> !calls.filter().hasCondition()).isPresent()) {
             return question.ofResults(part::read, holding);
         }
         if (what.filtersRows()) {
-            return question.of(part.rows(), holding);
+            return question.of(part.rows(), thinning, holding);
         }
-        GroupTotals totals = new GroupTotals(what, holding);
+        GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
         part.read(
                 new RowSink() {
                     @Override

@@ -1,6 +1,7 @@
 package io.annealdb.query.partial;
 
 import io.annealdb.points.codec.Decimals;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -48,7 +49,29 @@ final class DecimalCounts {
         return Optional.empty();
     }
 
+    /** Whether all keys are such numbers, in a range of no more places than so many. */
+    static boolean fit(boolean floats, KeyList keys, double places) {
+        long width = (long) Math.min(places, WIDTH_MAX);
+        return Arrays.stream(SCALES, 0, floats ? SCALES.length : 1)
+                .anyMatch(scale -> new DecimalCounts(floats, scale).range(keys, width).isPresent());
+    }
+
     private boolean begin(KeyList keys) {
+        int length = keys.size();
+        long[] range = range(keys, widthMax(length)).orElse(null);
+        if (range == null) {
+            return false;
+        }
+        least = range[0];
+        counts = new int[(int) (range[1] - least + 1)];
+        for (int at = 0; at < length; at++) {
+            add(keys.get(at), 1);
+        }
+        return true;
+    }
+
+    /** The least and the greatest units; empty if a key has none, or they are too far apart. */
+    private Optional<long[]> range(KeyList keys, long widthMax) {
         int length = keys.size();
         long min = UNITS_MAX;
         long max = -UNITS_MAX;
@@ -56,16 +79,11 @@ final class DecimalCounts {
             long units = units(Values.ordered(floats, keys.get(at)));
             min = Math.min(min, units);
             max = Math.max(max, units);
-            if (units == NONE || max - min >= widthMax(length)) {
-                return false;
+            if (units == NONE || max - min >= widthMax) {
+                return Optional.empty();
             }
         }
-        least = min;
-        counts = new int[(int) (max - min + 1)];
-        for (int at = 0; at < length; at++) {
-            add(keys.get(at), 1);
-        }
-        return true;
+        return Optional.of(new long[] {min, max});
     }
 
     private static long widthMax(long values) {

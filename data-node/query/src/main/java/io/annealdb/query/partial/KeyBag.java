@@ -68,6 +68,22 @@ final class KeyBag implements RankSearch.Source {
                 : new RankSearch(this, count, place, SELECTED_MAX).key();
     }
 
+    /** The same of several places. */
+    long[] keysAt(long[] places) {
+        boolean few = count == listed.size() && count <= SELECTED_MAX;
+        long[] all = few ? listed.toArray() : NONE;
+        long[] keys = new long[places.length];
+        for (int at = 0; at < keys.length; at++) {
+            keys[at] = few ? Selection.select(all, (int) places[at]) : keyAt(places[at]);
+        }
+        return keys;
+    }
+
+    /** As {@link DecimalCounts#fit}, of the keys that are listed in memory. */
+    boolean hasDecimalsWithin(double places) {
+        return DecimalCounts.fit(floats, listed, places);
+    }
+
     private boolean hasOnlyDecimals() {
         return decimals != null && decimals.total() == count;
     }
@@ -143,7 +159,8 @@ final class KeyBag implements RankSearch.Source {
         }
     }
 
-    private boolean onlyLists() {
+    /** Whether no keys are counted. */
+    boolean onlyLists() {
         return decimals == null && counted == null;
     }
 
@@ -376,12 +393,13 @@ final class KeyBag implements RankSearch.Source {
     }
 
     /**
+     * @param count the first number that {@link #save} writes, read by the caller
      * @param from has those on disk; {@link Spill#NONE} for the bytes of another node
      * @throws MalformedException if the counts do not add up
      */
-    static KeyBag load(boolean floats, ByteReader in, Spill from) {
+    static KeyBag load(boolean floats, long count, ByteReader in, Spill from) {
         KeyBag bag = new KeyBag(floats);
-        bag.count = in.readUnsigned();
+        bag.count = count;
         for (int left = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
                 left > 0;
                 left--) {

@@ -39,6 +39,15 @@ final class KeyList {
         return (chunk < full.size() ? full.get(chunk) : last)[index % CHUNK];
     }
 
+    long[] toArray() {
+        long[] all = new long[size()];
+        for (int chunk = 0; chunk < full.size(); chunk++) {
+            System.arraycopy(full.get(chunk), 0, all, chunk * CHUNK, CHUNK);
+        }
+        System.arraycopy(last, 0, all, full.size() * CHUNK, inLast);
+        return all;
+    }
+
     void add(long key) {
         reserve(1);
         last[inLast++] = key;

@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesSummary;
@@ -10,51 +11,71 @@ import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * median(), and percentile() where the answer shows nothing of its point but the value. So values
  * are kept without their times and equal ones counted, and the state can be sent.
  */
 public final class QuantilePartial implements PartialAggregate {
-    /** Of a bag without keys. */
-    private static final int BAG_BYTES = 88;
+    /** Of a bucket without keys. */
+    private static final int BUCKET_BYTES = 128;
+
+    /** Of fewer keys, ranges would leave out too few. */
+    private static final int NARROWED_KEYS_MIN = 1_024;
+
+    /** Fewer keys take about as much room as those that would be picked. */
+    private static final int PICKED_KEYS_MIN = 16;
+
+    private static final long[] NONE = {};
 
     private final Aggregate own;
     private final boolean floats;
 
     /** By slot; numbers as {@link Values#ordered} has them. */
-    private final List<KeyBag> bags = new ArrayList<>();
+    private final List<BucketKeys> buckets = new ArrayList<>();
 
     private long bytes;
+    private boolean thinned;
+    private long[] scratch = NONE;
 
     QuantilePartial(Aggregate call) {
         this.own = call;
         this.floats = call.argument().type() == FieldType.FLOAT;
     }
 
-    private KeyBag at(int slot) {
-        while (bags.size() <= slot) {
-            bags.add(new KeyBag(floats));
-            bytes += BAG_BYTES;
+    private BucketKeys at(int slot) {
+        while (buckets.size() <= slot) {
+            buckets.add(new BucketKeys(floats));
+            bytes += BUCKET_BYTES;
         }
-        return bags.get(slot);
+        return buckets.get(slot);
+    }
+
+    private void change(int slot, Consumer<BucketKeys> how) {
+        BucketKeys keys = at(slot);
+        bytes -= keys.heapBytes();
+        how.accept(keys);
+        bytes += keys.heapBytes();
+        thinned |= !keys.isWhole();
     }
 
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
-        KeyBag bag = at(slot);
+        BucketKeys keys = at(slot);
+        if (keys.isNarrowed() && scratch.length <= to - from) {
+            scratch = new long[run.size() + 1];
+        }
         SeriesColumns.Column column = run.columns()[columnIndex];
-        bytes -= bag.heapBytes();
         if (column.type() != null && column.present() == null) {
-            bag.add(column.bits(), from, to);
+            bytes += keys.add(column.bits(), from, to, scratch);
         } else {
             for (int row = from; row < to; row++) {
                 if (column.has(row)) {
-                    bag.add(column.bits(), row, row + 1);
+                    bytes += keys.add(column.bits(), row, row + 1, scratch);
                 }
             }
         }
-        bytes += bag.heapBytes();
     }
 
     @Override
@@ -66,10 +87,10 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void add(int slot, SeriesSummary run, SeriesSummary.Column column) {
-        KeyBag bag = at(slot);
-        bytes -= bag.heapBytes();
-        bag.addEqual(column.min(), run.rows());
-        bytes += bag.heapBytes();
+        BucketKeys keys = at(slot);
+        bytes -= keys.heapBytes();
+        keys.addEqual(column.min(), run.rows());
+        bytes += keys.heapBytes();
     }
 
     @Override
@@ -79,22 +100,66 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public long spillable(int slot) {
-        return slot < bags.size() ? bags.get(slot).heapBytes() : 0;
+        return slot < buckets.size() ? buckets.get(slot).bag().heapBytes() : 0;
     }
 
     @Override
     public void spill(int slot, Spill spill) {
-        bytes -= spillable(slot);
-        at(slot).spillTo(spill);
+        change(slot, keys -> keys.bag().spillTo(spill));
     }
 
     @Override
     public void streamLongLists(Spill spill) {
-        for (KeyBag bag : bags) {
-            bytes -= bag.heapBytes();
-            bag.streamTo(spill);
-            bytes += bag.heapBytes();
+        for (int slot = 0; slot < buckets.size(); slot++) {
+            change(slot, keys -> keys.bag().streamTo(spill));
         }
+    }
+
+    /** How many all buckets have had. */
+    public long values() {
+        return Each.sum(buckets, BucketKeys::count);
+    }
+
+    public long valuesIn(LongLists lists) {
+        return Each.sum(buckets, keys -> lists.contain(keys) ? keys.count() : 0);
+    }
+
+    /** These keep only a sample, and have no results from here on. */
+    public void sample(LongLists lists, long seed) {
+        for (int slot = 0; slot < buckets.size(); slot++) {
+            long ofSlot = (seed << Integer.SIZE) + slot;
+            if (lists.contain(buckets.get(slot))) {
+                change(slot, keys -> keys.sample(ofSlot));
+            }
+        }
+    }
+
+    /** A bucket to which no more values are expected keeps only its results. */
+    public void pick(int slot, Quantiles quantiles) {
+        if (at(slot).isWhole() && at(slot).count() >= PICKED_KEYS_MIN) {
+            change(slot, keys -> keys.pick(quantiles));
+        }
+    }
+
+    /** Whether some bucket does not have all its values. */
+    public boolean isThinned() {
+        return thinned;
+    }
+
+    /** Where its quantiles are expected in a second pass; empty if it needs no ranges there. */
+    public Optional<KeyRanges> rangesOf(int slot, Quantiles quantiles) {
+        return at(slot).ranges(quantiles, NARROWED_KEYS_MIN);
+    }
+
+    /** Of the values that come to a bucket, keeps only those within ranges. */
+    public void narrow(int slot, KeyRanges ranges) {
+        change(slot, keys -> keys.narrow(ranges));
+    }
+
+    /** Whether {@link #results} can be asked for. */
+    public boolean isExact(int slot, Aggregate call) {
+        BucketKeys keys = at(slot);
+        return keys.isWhole() || !hasResult(keys, call) || find(keys, call).isPresent();
     }
 
     @Override
@@ -104,10 +169,11 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void load(int slot, ByteReader in, Spill spill) {
-        KeyBag loaded = KeyBag.load(floats, in, spill);
-        KeyBag empty = at(slot);
+        BucketKeys loaded = BucketKeys.load(floats, in, spill);
+        BucketKeys empty = at(slot);
         bytes += loaded.heapBytes() - empty.heapBytes();
-        bags.set(slot, loaded);
+        thinned |= !loaded.isWhole();
+        buckets.set(slot, loaded);
     }
 
     @Override
@@ -122,12 +188,9 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
-        List<KeyBag> others = ((QuantilePartial) other).bags;
+        List<BucketKeys> others = ((QuantilePartial) other).buckets;
         if (otherSlot < others.size()) {
-            KeyBag bag = at(slot);
-            bytes -= bag.heapBytes();
-            bag.addAll(others.get(otherSlot));
-            bytes += bag.heapBytes();
+            change(slot, keys -> keys.addAll(others.get(otherSlot)));
         }
     }
 
@@ -138,44 +201,53 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public List<Result> results(int slot, Aggregate call) {
-        if (slot >= bags.size() || bags.get(slot).count() == 0) {
+        if (slot >= buckets.size() || !hasResult(buckets.get(slot), call)) {
             return List.of();
         }
-        KeyBag bag = bags.get(slot);
-        if (call.function().equals("median")) {
-            return Result.of(median(bag));
+        long[] keys = find(buckets.get(slot), call).orElseThrow().keys();
+        if (Quantiles.isMedian(call)) {
+            return Result.of(median(keys));
         }
-        long place = placeOf(call.parameter(), bag.count());
-        if (place < 0) {
-            return List.of();
-        }
-        long bits = Values.ordered(floats, bag.keyAt(place));
+        long bits = Values.ordered(floats, keys[0]);
         return Result.of(Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, bits, null));
     }
 
     /** Of a percentile; empty where it has no result. */
     public Optional<ValueRank> valueRank(int slot) {
-        KeyBag bag = at(slot);
-        long place = placeOf(own.parameter(), bag.count());
-        if (place < 0) {
+        BucketKeys keys = at(slot);
+        if (!hasResult(keys, own)) {
             return Optional.empty();
         }
-        long key = bag.keyAt(place);
-        return Optional.of(new ValueRank(Values.ordered(floats, key), place - bag.countBelow(key)));
+        BucketKeys.Found found = find(keys, own).orElseThrow();
+        long key = found.keys()[0];
+        long below = found.droppedBelow() + keys.bag().countBelow(key);
+        return Optional.of(
+                new ValueRank(
+                        Values.ordered(floats, key), Quantiles.place(own, keys.count()) - below));
+    }
+
+    private static boolean hasResult(BucketKeys keys, Aggregate call) {
+        long place = Quantiles.place(call, keys.count());
+        return 0 <= place && place < keys.count();
+    }
+
+    /** The median of an even number of values is between two. */
+    private static Optional<BucketKeys.Found> find(BucketKeys keys, Aggregate call) {
+        return keys.find(
+                Quantiles.place(call, keys.count()),
+                Quantiles.isMedian(call) && keys.count() % 2 == 0);
     }
 
     /** Which of so many values in order is a percentile, from 0; negative if none is. */
     static long placeOf(double rank, long count) {
-        long place = (long) Math.floor(count * rank / 100 + 0.5) - 1;
+        long place = Quantiles.place(rank, count);
         return place < count ? place : -1;
     }
 
-    private double median(KeyBag bag) {
-        long middle = bag.count() / 2;
-        if (bag.count() % 2 == 1) {
-            return number(bag.keyAt(middle));
+    private double median(long[] keys) {
+        if (keys.length == 1) {
+            return number(keys[0]);
         }
-        long[] keys = bag.keysUpTo(middle);
         double below = number(keys[0]);
         long apart = keys[1] - keys[0]; // of integers exact, unless it overflows
         return below + (floats || apart < 0 ? number(keys[1]) - below : (double) apart) / 2;

@@ -118,6 +118,21 @@ final class AggregateReads {
      * @param ascending the order in which groups will be asked for
      */
     GroupTotals totals(Aggregation what, SeriesGroups listed, boolean ascending) {
+        if (!what.mayTakeTwoPasses()
+                || !Iterables.all(withValues(), read -> isComputedThere(read, what))) {
+            return totals(what, listed, ascending, asked);
+        }
+        return QuantilePasses.totals(
+                what,
+                bound.aggregates(),
+                withValues(),
+                true,
+                shards.budget(),
+                pass -> totals(what, listed, ascending, new ShardTotals(shards, pass)));
+    }
+
+    private GroupTotals totals(
+            Aggregation what, SeriesGroups listed, boolean ascending, ShardTotals ofShards) {
         GroupTotals out =
                 new GroupTotals(
                         what,
@@ -126,7 +141,7 @@ final class AggregateReads {
                         ascending,
                         context.holding());
         try {
-            aggregate(listed, what, out);
+            aggregate(listed, what, ofShards, out);
             return out;
         } catch (RuntimeException e) {
             out.close();
@@ -166,13 +181,14 @@ final class AggregateReads {
                 context);
     }
 
-    private void aggregate(SeriesGroups listed, Aggregation what, GroupTotals out) {
+    private void aggregate(
+            SeriesGroups listed, Aggregation what, ShardTotals ofShards, GroupTotals out) {
         for (MeasurementRead read : withValues()) {
             ShardSequence sequence = ShardSequence.of(what, read, reads, out);
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());
-                asked.merge(sequence, new Question.Totals(series, sent(what, read)), out);
+                ofShards.merge(sequence, new Question.Totals(series, sent(what, read)), out);
             } else {
                 inlined(read, what)
                         .filter(

@@ -14,6 +14,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.PointBudget;
+import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.partial.EqualPoints;
@@ -177,13 +178,13 @@ final class PercentileSearch {
     private Optional<Map<GroupKey, ValueRank>> ranks(QueryContext passes) {
         Aggregation values = valuesOf(what);
         try (GroupTotals totals =
-                new GroupTotals(values, PickedRow.NONE, null, groupsAscend, passes.holding())) {
-            for (MeasurementRead read : reads) {
-                Question.Totals question =
-                        new Question.Totals(
-                                read.series(), values.with(List.of(), read.rowFilter()));
-                new ShardTotals(shards).merge(ShardSequence.all(read.sources()), question, totals);
-            }
+                QuantilePasses.totals(
+                        values,
+                        List.of(call),
+                        reads,
+                        false,
+                        shards.budget(),
+                        pass -> totals(values, pass, passes))) {
             Map<GroupKey, ValueRank> ranks = new LinkedHashMap<>();
 
             for (Iterator<GroupKey> groups = totals.keys(); groups.hasNext(); ) {
@@ -195,6 +196,18 @@ final class PercentileSearch {
             }
             return Optional.of(ranks);
         }
+    }
+
+    private GroupTotals totals(Aggregation values, QuantilePass pass, QueryContext passes) {
+        GroupTotals totals =
+                new GroupTotals(values, PickedRow.NONE, null, groupsAscend, passes.holding());
+        for (MeasurementRead read : reads) {
+            Question.Totals question =
+                    new Question.Totals(read.series(), values.with(List.of(), read.rowFilter()));
+            new ShardTotals(shards, pass)
+                    .merge(ShardSequence.all(read.sources()), question, totals);
+        }
+        return totals;
     }
 
     private Optional<Map<GroupKey, PartialAggregate.Result>> points(

@@ -10,6 +10,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
+import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.exec.ShortRead;
@@ -25,9 +26,18 @@ final class ShardTotals {
     private static final int GROWTH = 8;
 
     private final OpenShards shards;
+    private final QuantilePass pass;
 
     ShardTotals(OpenShards shards) {
+        this(shards, QuantilePass.WHOLE);
+    }
+
+    /**
+     * @param pass of the shards that have much to read
+     */
+    ShardTotals(OpenShards shards, QuantilePass pass) {
         this.shards = shards;
+        this.pass = pass;
     }
 
     /** What some series come to, of shards that may have rows in that time. */
@@ -75,9 +85,16 @@ final class ShardTotals {
             while (done < stored.size() && !sequence.endsBefore(stored.get(done))) {
                 int end = Math.min(stored.size(), done + batch);
                 List<ShardSource> several = stored.subList(done, end);
-                askForLittle(several, question, totals);
+                if (pass.ranges().isEmpty()) {
+                    askForLittle(several, question, totals);
+                }
                 boolean merged = question.what().isMergedByOwners();
-                mergeInOrder(merged ? ownFirst(several) : several, sequence, question, totals, out);
+                mergeInOrder(
+                        merged ? ownFirst(several) : several,
+                        sequence,
+                        question.in(pass),
+                        totals,
+                        out);
                 done = end;
                 batch = Math.min(GROWTH * batch, ShortRead.SHARDS_MAX);
             }

@@ -15,6 +15,7 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.proto.FieldRangeProto;
 import io.annealdb.proto.GroupTags;
+import io.annealdb.proto.QuantilePassProto;
 import io.annealdb.proto.ScanFilterProto;
 import io.annealdb.proto.ScanRequest;
 import io.annealdb.proto.TotalsRequest;
@@ -22,8 +23,11 @@ import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.QuantilePass;
+import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ScanFilter;
+import io.annealdb.query.partial.Quantiles;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -93,8 +97,11 @@ final class ReadMessages {
     }
 
     static TotalsRequest encode(ShardId shard, Question.Totals question, boolean asItIs) {
-        return TotalsRequest.newBuilder()
-                .setShardId(shard.value())
+        TotalsRequest.Builder request = TotalsRequest.newBuilder();
+        if (question.pass() != QuantilePass.WHOLE) {
+            request.setQuantilePass(encode(question.pass()));
+        }
+        return request.setShardId(shard.value())
                 .setPredicate(encode(question.series()))
                 .setAggregation(UnsafeByteOperations.unsafeWrap(question.what().encode()))
                 .setSparse(!question.what().dense())
@@ -141,9 +148,34 @@ final class ReadMessages {
         Aggregation what = Aggregation.decode(request.getAggregation().toByteArray());
         Question.Totals question =
                 new Question.Totals(
-                        predicate(request.getPredicate()),
-                        request.getSparse() ? what : what.withDenseTotals());
+                                predicate(request.getPredicate()),
+                                request.getSparse() ? what : what.withDenseTotals())
+                        .in(pass(request));
         return request.getAcrossShards() ? question.acrossShards() : question;
+    }
+
+    private static QuantilePassProto.Builder encode(QuantilePass pass) {
+        QuantilePassProto.Builder out =
+                QuantilePassProto.newBuilder()
+                        .setSampledMin(pass.sampledMin())
+                        .addAllPickedRanks(pass.picked().ranks())
+                        .setPickedMedian(pass.picked().median());
+        pass.ranges()
+                .ifPresent(some -> out.setRanges(UnsafeByteOperations.unsafeWrap(some.encode())));
+        return out;
+    }
+
+    private static QuantilePass pass(TotalsRequest request) {
+        if (!request.hasQuantilePass()) {
+            return QuantilePass.WHOLE;
+        }
+        QuantilePassProto pass = request.getQuantilePass();
+        return new QuantilePass(
+                pass.getSampledMin(),
+                pass.hasRanges()
+                        ? Optional.of(QuantileRanges.decode(pass.getRanges().toByteArray()))
+                        : Optional.empty(),
+                new Quantiles(pass.getPickedRanksList(), pass.getPickedMedian()));
     }
 
     /** Merges the parts in which a node has sent totals. */

@@ -8,7 +8,10 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.QuantilePass;
+import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.partial.Quantiles;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -17,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A peer skips series that its other shards have answered only if the caller allows it. */
+/** A peer leaves out series that other shards have answered, or values, only if it may. */
 class AcrossShardsMessagesTest {
     private static final ShardId SHARD = new ShardId(7);
     private static final SeriesPredicate ALL = new SeriesPredicate.Every();
@@ -59,5 +62,24 @@ class AcrossShardsMessagesTest {
         assertThat(received(last).progress()).isEmpty();
         assertThat(received(last.acrossShards()).progress().flatMap(ScanProgress::groupTags))
                 .contains(List.of("host"));
+    }
+
+    @Test
+    void ofTheValuesOfQuantiles() {
+        ColumnRef column = new ColumnRef("v", FieldType.INTEGER, false);
+        Question.Totals median =
+                new Question.Totals(
+                        ALL,
+                        new Aggregation(
+                                List.of("host"),
+                                List.of(new CallSpec.Aggregate("median", column, 0, List.of(), 0)),
+                                new ReadTimes(0, 9, TimeBuckets.NONE, true, 0)));
+        Quantiles picked = new Quantiles(List.of(99.9), true);
+        QuantilePass first = QuantilePass.first(512, picked);
+        QuantilePass second = QuantilePass.second(new QuantileRanges(), picked);
+
+        assertThat(received(median).pass()).isSameAs(QuantilePass.WHOLE);
+        assertThat(received(median.in(first)).pass()).isEqualTo(first);
+        assertThat(received(median.in(second)).pass().ranges()).isPresent();
     }
 }

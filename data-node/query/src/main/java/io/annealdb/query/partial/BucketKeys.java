@@ -1,0 +1,283 @@
+package io.annealdb.query.partial;
+
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.Spill;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The keys of a bucket of which quantiles are wanted, in one of four forms. For one thread.
+ *
+ * <pre>
+ *   WHOLE     all are in the bag
+ *   SAMPLED   the bag is empty; a {@link KeySample} says where the quantiles lie
+ *   NARROWED  the bag has all within some ranges, and any others; {@link DroppedKeys} counts the rest
+ *   PICKED    the bag is empty; {@link PickedKeys} has the quantiles, and loses them if more comes
+ * </pre>
+ */
+final class BucketKeys {
+    /**
+     * They stand where a bag begins with its count, so one that is whole reads as it always has.
+     */
+    private static final long SAMPLED_MARK = -1;
+
+    private static final long NARROWED_MARK = -2;
+    private static final long PICKED_MARK = -3;
+
+    private final boolean floats;
+    private KeyBag bag;
+    private KeySample sample; // null unless it is sampled
+    private DroppedKeys dropped; // null unless it is narrowed
+    private PickedKeys picked; // null unless it is picked
+
+    BucketKeys(boolean floats) {
+        this.floats = floats;
+        this.bag = new KeyBag(floats);
+    }
+
+    KeyBag bag() {
+        return bag;
+    }
+
+    boolean isWhole() {
+        return sample == null && dropped == null && picked == null;
+    }
+
+    boolean isNarrowed() {
+        return dropped != null;
+    }
+
+    long count() {
+        if (picked != null) {
+            return picked.count();
+        }
+        return sample != null
+                ? sample.count()
+                : bag.count() + (dropped == null ? 0 : dropped.count());
+    }
+
+    long heapBytes() {
+        if (picked != null) {
+            return picked.heapBytes();
+        }
+        return sample != null
+                ? sample.heapBytes()
+                : bag.heapBytes() + (dropped == null ? 0 : dropped.heapBytes());
+    }
+
+    /**
+     * Takes in the values of some rows, as a column has them.
+     *
+     * @param scratch if it is narrowed, has room for one more than these
+     * @return by how much its heap has grown
+     */
+    long add(long[] bits, int from, int to, long[] scratch) {
+        if (picked != null) {
+            long before = picked.heapBytes();
+            lose(to - from);
+            return picked.heapBytes() - before;
+        }
+        if (sample != null) {
+            long before = sample.heapBytes();
+            sample.add(floats, bits, from, to);
+            return sample.heapBytes() - before;
+        }
+        return dropped == null
+                ? addToBag(bits, from, to)
+                : addToBag(scratch, 0, dropped.sift(floats, bits, from, to, scratch));
+    }
+
+    private long addToBag(long[] bits, int from, int to) {
+        if (from == to) {
+            return 0;
+        }
+        long before = bag.heapBytes();
+        bag.add(bits, from, to);
+        return bag.heapBytes() - before;
+    }
+
+    /** Adds rows of one value. */
+    void addEqual(long bits, int rows) {
+        if (picked != null) {
+            lose(rows);
+        } else if (sample == null) {
+            bag.addEqual(bits, rows);
+        } else {
+            sample.add(Values.ordered(floats, bits), rows);
+        }
+    }
+
+    /** Keeps only the keys of some quantiles; it is whole, and not empty. */
+    void pick(Quantiles quantiles) {
+        long[] places = quantiles.places(count());
+        setPicked(new PickedKeys(count(), places, bag.keysAt(places)));
+    }
+
+    private void lose(long more) {
+        setPicked(PickedKeys.lost(count() + more));
+    }
+
+    private void setPicked(PickedKeys keys) {
+        picked = keys;
+        sample = null;
+        dropped = null;
+        bag = bag.count() == 0 ? bag : new KeyBag(floats);
+    }
+
+    /** Keeps only a sample from here on. */
+    void sample(long seed) {
+        if (sample == null) {
+            sample = sampleOfBag(seed);
+            bag = new KeyBag(floats);
+        }
+    }
+
+    private KeySample sampleOfBag(long seed) {
+        KeySample taken = new KeySample(seed);
+        bag.forEach(taken);
+        return taken;
+    }
+
+    /** Of the values that come, keeps only those within ranges. */
+    void narrow(KeyRanges ranges) {
+        if (isWhole()) {
+            dropped = new DroppedKeys(ranges);
+        }
+    }
+
+    /** Takes in those of the same statement and pass. */
+    void addAll(BucketKeys others) {
+        if (others.picked != null && count() == 0) {
+            setPicked(others.picked);
+        } else if (others.picked != null || picked != null && others.count() > 0) {
+            lose(others.count());
+        } else if (picked == null) {
+            merge(others);
+        }
+    }
+
+    private void merge(BucketKeys others) {
+        if (others.sample != null && dropped != null || others.dropped != null && sample != null) {
+            throw new MalformedException("values of two passes in one bucket");
+        }
+        if (others.sample != null) {
+            sample(others.count());
+            sample.addAll(others.sample);
+        } else if (sample != null) {
+            others.bag.forEach(sample);
+        } else {
+            bag.addAll(others.bag);
+        }
+        if (others.dropped != null) {
+            narrow(others.dropped.ranges());
+            dropped.addAll(others.dropped);
+        }
+    }
+
+    /**
+     * Ranges that nearly always have the keys of some quantiles; empty if a second pass is to treat
+     * it as the first did.
+     *
+     * @param listedMin of a whole bucket with fewer keys, ranges would leave out too few
+     */
+    Optional<KeyRanges> ranges(Quantiles quantiles, int listedMin) {
+        if (picked != null) {
+            return picked.areLost() ? Optional.of(KeyRanges.ALL) : Optional.empty();
+        }
+        if (sample == null && !lists(listedMin)) {
+            return Optional.empty();
+        }
+        KeySample some = sample == null ? sampleOfBag(count()) : sample;
+        return Optional.of(
+                KeyRanges.union(
+                        Arrays.stream(quantiles.places(count()))
+                                .mapToObj(some::rangeAround)
+                                .toList()));
+    }
+
+    /** Whether it is whole, and has so many keys of which none are counted. */
+    boolean lists(int keysMin) {
+        return isWhole() && bag.onlyLists() && bag.count() >= keysMin;
+    }
+
+    /**
+     * One key, or two that are neighbours.
+     *
+     * @param keys ascending
+     * @param droppedBelow of a narrowed bucket, how many of its dropped keys are less
+     */
+    record Found(long[] keys, long droppedBelow) {}
+
+    /**
+     * The key at a place among all, from 0; empty if it may not have been kept.
+     *
+     * @param withPrevious whether the key before it is wanted, too
+     */
+    Optional<Found> find(long place, boolean withPrevious) {
+        if (picked != null) {
+            return picked.at(place, withPrevious).map(keys -> new Found(keys, 0));
+        }
+        if (dropped == null) {
+            return sample == null
+                    ? Optional.of(new Found(inBag(place, withPrevious), 0))
+                    : Optional.empty();
+        }
+        KeyRanges ranges = dropped.ranges();
+        for (int range = 0; range < ranges.size(); range++) {
+            long inBag = place - dropped.below(range);
+            if (inBag >= (withPrevious ? 1 : 0) && inBag < bag.count()) {
+                long[] keys = inBag(inBag, withPrevious);
+                if (ranges.contains(range, keys[0])
+                        && ranges.contains(range, keys[keys.length - 1])) {
+                    return Optional.of(new Found(keys, dropped.below(range)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private long[] inBag(long place, boolean withPrevious) {
+        return withPrevious ? bag.keysUpTo(place) : new long[] {bag.keyAt(place)};
+    }
+
+    /** As {@link KeyBag#save}. */
+    void save(ByteWriter out) {
+        if (picked != null) {
+            out.writeUnsigned(PICKED_MARK);
+            picked.save(out);
+            return;
+        }
+        if (sample != null) {
+            out.writeUnsigned(SAMPLED_MARK);
+            sample.save(out);
+            return;
+        }
+        if (dropped != null) {
+            out.writeUnsigned(NARROWED_MARK);
+            dropped.save(out);
+        }
+        bag.save(out);
+    }
+
+    /** As {@link KeyBag#load}. */
+    static BucketKeys load(boolean floats, ByteReader in, Spill from) {
+        BucketKeys keys = new BucketKeys(floats);
+        long count = in.readUnsigned();
+        if (count == PICKED_MARK) {
+            keys.picked = PickedKeys.load(in);
+            return keys;
+        }
+        if (count == SAMPLED_MARK) {
+            keys.sample = KeySample.load(in);
+            return keys;
+        }
+        if (count == NARROWED_MARK) {
+            keys.dropped = DroppedKeys.load(in);
+            count = in.readUnsigned();
+        }
+        keys.bag = KeyBag.load(floats, count, in, from);
+        return keys;
+    }
+}

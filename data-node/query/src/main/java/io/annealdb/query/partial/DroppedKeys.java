@@ -1,0 +1,107 @@
+package io.annealdb.query.partial;
+
+import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.codec.MalformedException;
+
+/** Drops the keys of a bucket that are outside of some ranges, and counts them. For one thread. */
+final class DroppedKeys {
+    private static final int OBJECT_BYTES = 48;
+
+    private final KeyRanges ranges;
+
+    /** By range: of the dropped keys, those less than it. */
+    private final long[] below;
+
+    private long count;
+
+    DroppedKeys(KeyRanges ranges) {
+        this.ranges = ranges;
+        this.below = new long[ranges.size()];
+    }
+
+    KeyRanges ranges() {
+        return ranges;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** How many are less than the keys of a range. */
+    long below(int range) {
+        return below[range];
+    }
+
+    long heapBytes() {
+        return OBJECT_BYTES + (long) Long.BYTES * below.length;
+    }
+
+    /**
+     * Takes in the values of some rows, as a column has them.
+     *
+     * @param kept gets those within the ranges; has room for one more than all
+     * @return how many these are
+     */
+    int sift(boolean floats, long[] bits, int from, int to, long[] kept) {
+        int size = 0;
+        for (int range = 0; range < below.length; range++) {
+            long least = ranges.least(range);
+            long width = ranges.greatest(range) - least;
+            int less = -size; // those of earlier ranges are not dropped
+            for (int row = from; row < to; row++) {
+                // Without a branch: which side of a median a key is on cannot be predicted.
+                long key = Values.ordered(floats, bits[row]);
+                long offset = key - least;
+                long isLess = (offset ^ (key ^ least) & (offset ^ key)) >>> Long.SIZE - 1;
+                long isOutside =
+                        (~width & offset | ~(width ^ offset) & width - offset) >>> Long.SIZE - 1;
+                less += (int) isLess;
+                kept[size] = bits[row];
+                size += 1 - (int) isOutside;
+            }
+            below[range] += less;
+        }
+        count += to - from - size;
+        return size;
+    }
+
+    /**
+     * @throws MalformedException if they are of other ranges
+     */
+    void addAll(DroppedKeys others) {
+        if (!ranges.equals(others.ranges)) {
+            throw new MalformedException("values that were dropped outside of other ranges");
+        }
+        count += others.count;
+        for (int range = 0; range < below.length; range++) {
+            below[range] += others.below[range];
+        }
+    }
+
+    void save(ByteWriter out) {
+        ranges.write(out);
+        out.writeUnsigned(count);
+        for (long less : below) {
+            out.writeUnsigned(less);
+        }
+    }
+
+    /**
+     * @throws MalformedException if the counts do not add up
+     */
+    static DroppedKeys load(ByteReader in) {
+        DroppedKeys dropped = new DroppedKeys(KeyRanges.read(in));
+        dropped.count = in.readUnsigned();
+        long previous = 0;
+        for (int range = 0; range < dropped.below.length; range++) {
+            long less = in.readUnsigned();
+            if (less < previous || less > dropped.count) {
+                throw new MalformedException(less + " of " + dropped.count + " dropped values");
+            }
+            dropped.below[range] = less;
+            previous = less;
+        }
+        return dropped;
+    }
+}

@@ -1,0 +1,97 @@
+package io.annealdb.query.select;
+
+import io.annealdb.points.Each;
+import io.annealdb.query.exec.Aggregation;
+import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.PointBudget;
+import io.annealdb.query.exec.QuantilePass;
+import io.annealdb.query.exec.QuantileRanges;
+import io.annealdb.query.exec.QuantileTotals;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.partial.Quantiles;
+import io.annealdb.query.plan.CallSpec.Aggregate;
+import io.annealdb.query.rows.MeasurementRead;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Exact medians and percentiles of more values than are worth sending or keeping.
+ *
+ * <pre>
+ *   first pass ── each bucket is whole, or was picked from by its only shard ──▶ answer
+ *     └─ ranges from samples ─▶ second pass ── each quantile is in its range ──▶ answer
+ *                                 └─ one is not ─▶ all values ─────────────────▶ answer
+ * </pre>
+ *
+ * An answer is of its last pass alone, so writes between the passes do no harm.
+ */
+final class QuantilePasses {
+    /** Each is selected by itself, and sent. */
+    private static final int PICKED_MAX = 8;
+
+    /** With fewer values in all shards, a second pass costs a bucket more than it saves. */
+    private static final int SAMPLED_MIN = 1_536;
+
+    /** A shard's sample of fewer takes about as much room as they do. */
+    private static final int SAMPLED_IN_SHARD_MIN = 128;
+
+    private QuantilePasses() {}
+
+    /**
+     * @param shown the calls of which results will be asked for
+     * @param reads of shards
+     * @param mayPick whether only the values of results are needed
+     * @param read asks all shards
+     */
+    static GroupTotals totals(
+            Aggregation what,
+            List<Aggregate> shown,
+            List<MeasurementRead> reads,
+            boolean mayPick,
+            PointBudget budget,
+            Function<QuantilePass, GroupTotals> read) {
+        List<Aggregate> calls = Each.filter(shown, Aggregation::isQuantile);
+        List<ShardSource> shards =
+                reads.stream()
+                        .flatMap(each -> each.sources().stream())
+                        .map(ShardSource.class::cast)
+                        .distinct()
+                        .toList();
+        Quantiles picked = mayPick ? picked(what, Quantiles.of(calls), shards) : Quantiles.NONE;
+        long counted = budget.mark();
+        GroupTotals totals = read.apply(QuantilePass.first(sampledMin(shards), picked));
+        if (areExact(totals, calls)) {
+            return totals;
+        }
+        QuantileRanges ranges = new QuantileTotals(totals, calls).ranges();
+        totals.close();
+        budget.rewind(counted);
+        totals = read.apply(QuantilePass.second(ranges, picked));
+        if (areExact(totals, calls)) {
+            return totals;
+        }
+        totals.close();
+        budget.rewind(counted);
+        return read.apply(QuantilePass.WHOLE);
+    }
+
+    /** None unless a series has all rows of a bucket in one shard. */
+    private static Quantiles picked(Aggregation what, Quantiles all, List<ShardSource> shards) {
+        boolean possible =
+                !what.tags().isEmpty()
+                        && all.size() <= PICKED_MAX
+                        && ExactSums.hasBucketsWithinShardGroups(shards, what.times());
+        return possible ? all : Quantiles.NONE;
+    }
+
+    /** The shards of a shard group share the values of a bucket. */
+    private static int sampledMin(List<ShardSource> shards) {
+        int shardGroups = ExactSums.shardGroups(shards).size();
+        return Math.max(
+                SAMPLED_IN_SHARD_MIN, SAMPLED_MIN * shardGroups / Math.max(1, shards.size()));
+    }
+
+    private static boolean areExact(GroupTotals totals, List<Aggregate> calls) {
+        return !totals.isThinned() || new QuantileTotals(totals, calls).areExact();
+    }
+}

@@ -1,0 +1,158 @@
+package io.annealdb.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.FieldValue;
+import io.annealdb.points.SeriesKey;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shards send few of many values that never repeat, and the quantiles are those of all. */
+@Tag("long")
+class QuantilePassesTest {
+    private static final int SHARDS = 2;
+    private static final int HOSTS = 64;
+    private static final int TIMES = 1_000;
+    private static final int FIELDS = 12;
+    private static final long VALUE_BYTES = (long) HOSTS * TIMES * FIELDS * Long.BYTES;
+    private static final String BY_TIME = " WHERE time >= 0 AND time < 1000 GROUP BY time(500ns)";
+    private static final FakeCluster CLUSTER = cluster();
+
+    @TempDir Path folder;
+
+    /** Each host has a level of its own, so the first ones say little about the others. */
+    private static FakeCluster cluster() {
+        FakeCluster cluster = new FakeCluster(TIMES, SHARDS, 250).create("db");
+        Random random = new Random(1);
+        for (int host = 0; host < HOSTS; host++) {
+            SeriesKey series = SeriesKey.ofCanonical("m,h=h" + host + ",z=z" + host / 32);
+            for (int time = 0; time < TIMES; time++) {
+                Map<String, FieldValue> fields = new TreeMap<>();
+                fields.put("i", new FieldValue.IntegerValue(random.nextLong() >> 12));
+                for (int field = 1; field < FIELDS; field++) {
+                    double value = host - 20 + random.nextGaussian();
+                    fields.put("f" + field, new FieldValue.FloatValue(value));
+                }
+                cluster.put("db", "autogen", series, time, fields);
+            }
+        }
+        return cluster.large();
+    }
+
+    private record Run(String answer, int passes, long sentBytes) {}
+
+    private static Run run(FakeCluster cluster, String statement, BooleanSupplier meanwhile) {
+        int passes = cluster.totals();
+        long sent = cluster.totalsBytes();
+        QueryContext context = Contexts.alone("db", null, Answer.NOW, QueryLimits.NONE, meanwhile);
+        String answer = Answer.once(cluster, statement, context);
+        return new Run(answer, (cluster.totals() - passes) / SHARDS, cluster.totalsBytes() - sent);
+    }
+
+    private static Run exactRun(FakeCluster cluster, String statement) {
+        Run run = run(cluster, statement, () -> false);
+        assertThat(run.answer).contains(" | ").isEqualTo(Answer.fromRows(cluster, statement));
+        return run;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    percentile(*, 95); ''; 2
+                    median(*); ''; 2
+                    median(*), percentile(*, 99), percentile(*, 0), percentile(*, 100), mean(i); ''; 2
+                    percentile(*, 10); ', z ORDER BY time DESC'; 2
+                    percentile(*, 95); ', h'; 1
+                    median(*), percentile(*, 99), percentile(*, 0.01), count(i); ', *'; 1
+                    """)
+    void fewValuesAreSent(String calls, String more, int passes) {
+        Run run = exactRun(CLUSTER, "SELECT " + calls + " FROM m" + BY_TIME + more);
+
+        assertThat(run.passes).isEqualTo(passes);
+        assertThat(run.sentBytes).isLessThan(VALUE_BYTES / 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT median(*) FROM m WHERE time >= 0 AND time < 1000 GROUP BY time(10ns)",
+                "SELECT median(*), mode(i) FROM m",
+                "SELECT median(f1), max(*) FROM m"
+            })
+    void whereASecondPassWouldCostMoreThereIsNone(String statement) {
+        assertThat(exactRun(CLUSTER, statement).passes).isOne();
+    }
+
+    @Test
+    void aGroupWithASeriesInEachShardIsReadAgain() {
+        FakeCluster cluster = new FakeCluster(TIMES, SHARDS, 250).create("db");
+        for (int time = 0; time < 100; time++) {
+            for (int host = 0; host < HOSTS; host++) {
+                cluster.write("db", "m,h=h%d,z=a i=%di %d".formatted(host, host * time, time));
+            }
+            cluster.write("db", "m,h=h1,z=b i=%di %d".formatted(1_000 + time, time));
+        }
+
+        Run run = exactRun(cluster.large(), "SELECT median(i) FROM m GROUP BY h");
+
+        assertThat(run.passes).isEqualTo(2);
+    }
+
+    @Test
+    void valuesThatLeaveTheirRangesBetweenThePassesAreReadWhole() {
+        FakeCluster cluster = cluster();
+        String statement = "SELECT percentile(*, 95) FROM m" + BY_TIME;
+        boolean[] written = {false};
+        BooleanSupplier writing =
+                () -> {
+                    if (!written[0] && cluster.totals() == SHARDS && cluster.isIdle()) {
+                        written[0] = true;
+                        for (int row = 0; row < 5_000; row++) {
+                            cluster.write("db", "m,h=new" + row / 500 + " f1=1e9 " + row % 500);
+                        }
+                    }
+                    return false;
+                };
+
+        Run run = run(cluster, statement, writing);
+
+        assertThat(run.passes).isEqualTo(3);
+        assertThat(run.answer).isEqualTo(Answer.fromRows(cluster, statement));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", h"})
+    void aShardOfAnEarlierReleaseSendsAll(String more) {
+        FakeCluster cluster = cluster();
+        cluster.ignoreQuantilePassesInOneShard();
+
+        Run run = exactRun(cluster, "SELECT median(*), percentile(*, 95) FROM m" + BY_TIME + more);
+
+        assertThat(run.passes).isLessThan(3);
+        assertThat(run.sentBytes).isGreaterThan(VALUE_BYTES / 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", z", ", h"})
+    void throughTheDiskAndUnderALimitOnPointsTheAnswerIsTheSame(String more) {
+        String statement = "SELECT median(*), percentile(*, 95) FROM m" + BY_TIME + more;
+        QueryLimits all = new QueryLimits(HOSTS * TIMES, 0, 0);
+        QueryLimits fewer = new QueryLimits(HOSTS * TIMES - 1, 0, 0);
+
+        assertThat(LittleMemory.answer(CLUSTER, statement, all, 1 << 26, 300_000, folder))
+                .isEqualTo(Answer.fromRows(CLUSTER, statement));
+        assertThat(LittleMemory.answer(CLUSTER, statement, fewer, 1 << 26, 300_000, folder))
+                .contains("max-select-point");
+    }
+}

@@ -229,6 +229,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().noneMatch(FakeShard::isTotaling);
     }
 
+    FakeCluster servedIn(QueryMemory memory) {
+        shards().forEach(shard -> shard.serveIn(memory));
+        return this;
+    }
+
     void ignoreQuantilePassesInOneShard() {
         shards().findFirst().orElseThrow().ignoreQuantilePasses();
     }

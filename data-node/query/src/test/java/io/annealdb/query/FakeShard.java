@@ -70,6 +70,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private boolean totaling;
     private boolean ignoresPasses;
     private long totalsBytes;
+    private QueryMemory served; // null: there is no bound
     private long pagesBytes;
     private int widestScan;
 
@@ -360,10 +361,26 @@ final class FakeShard implements ShardSource, ShardContent {
         totaling = true;
         try {
             Question.Totals received = new Question.Totals(asked.series(), there).in(pass);
-            return (A) sent(asked.what(), received.answer(this, Question.Means.ALONE));
+            return (A)
+                    (served == null
+                            ? sent(asked.what(), received.answer(this, Question.Means.ALONE))
+                            : served(asked.what(), received));
         } finally {
             totaling = false;
         }
+    }
+
+    private GroupTotals served(Aggregation what, Question.Totals question) {
+        try (QueryMemory.Room room = served.enter()) {
+            Question.Means means =
+                    new Question.Means(work -> {}, 1, Holding.of(room::take, room::spill));
+            return sent(what, question.within(room.share()).answer(this, means));
+        }
+    }
+
+    /** From here on it computes totals as a peer does; too many values are an exception. */
+    void serveIn(QueryMemory memory) {
+        served = memory;
     }
 
     private static QuantilePass sent(QuantilePass pass) {
@@ -372,7 +389,8 @@ final class FakeShard implements ShardSource, ShardContent {
                 : new QuantilePass(
                         pass.sampledMin(),
                         pass.ranges().map(some -> QuantileRanges.decode(some.encode())),
-                        pass.picked());
+                        pass.picked(),
+                        pass.shardBuckets());
     }
 
     /** As a node of an earlier release. */

@@ -1,6 +1,7 @@
 package io.annealdb.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.SeriesKey;
@@ -154,5 +155,24 @@ class QuantilePassesTest {
                 .isEqualTo(Answer.fromRows(CLUSTER, statement));
         assertThat(LittleMemory.answer(CLUSTER, statement, fewer, 1 << 26, 300_000, folder))
                 .contains("max-select-point");
+    }
+
+    /** Neither the samples, nor what lies in the ranges, nor the picked values stay in memory. */
+    @ParameterizedTest
+    @CsvSource({"'time(500ns), z', 2, 3000000", "'time(20ns), h', 1, 800000"})
+    void aPeerSendsThroughItsDiskWhatItHasThinned(String groups, int passes, long share) {
+        QueryMemory memory = new QueryMemory(1 << 26, share, new SpillFolder(folder, 0));
+        String calls = "median(*), percentile(*, 20), percentile(*, 80)";
+
+        Run run =
+                exactRun(
+                        cluster().servedIn(memory),
+                        "SELECT "
+                                + calls
+                                + " FROM m WHERE time >= 0 AND time < 1000 GROUP BY "
+                                + groups);
+
+        assertThat(run.passes).isEqualTo(passes);
+        assertThatCode(() -> memory.enter().take(1 << 26)).doesNotThrowAnyException();
     }
 }

@@ -12,12 +12,12 @@ import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * What a statement makes of the rows of its groups.
@@ -249,7 +249,14 @@ public record Aggregation(
 
     /** The places of the calls that are medians or percentiles. */
     int[] quantileCalls() {
-        return IntStream.range(0, calls.size()).filter(at -> isQuantile(calls.get(at))).toArray();
+        int[] places = new int[calls.size()];
+        int count = 0;
+        for (int at = 0; at < places.length; at++) {
+            if (isQuantile(calls.get(at))) {
+                places[count++] = at;
+            }
+        }
+        return Arrays.copyOf(places, count);
     }
 
     /**

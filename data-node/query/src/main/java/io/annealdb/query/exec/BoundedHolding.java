@@ -2,13 +2,15 @@ package io.annealdb.query.exec;
 
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.Spill;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds what totals take while they are computed for another node. It has no disk to go to. */
+/** Bounds what totals take while they are computed for another node. Values do not go to disk. */
 final class BoundedHolding implements Holding {
     private final Holding counted;
     private final AtomicLong held = new AtomicLong();
     private volatile long bytesMax;
+    private volatile boolean hasDisk;
 
     BoundedHolding(Holding counted, long bytesMax) {
         this.counted = counted;
@@ -30,6 +32,22 @@ final class BoundedHolding implements Holding {
         if (all > bytesMax && bytes >= 0) {
             throw new TooManyValuesException(bytesMax);
         }
+    }
+
+    @Override
+    public Spill spill() {
+        return hasDisk ? counted.spill() : Spill.NONE;
+    }
+
+    /** The disk that it would have. */
+    Spill withheldSpill() {
+        return counted.spill();
+    }
+
+    /** Most values are left out: the others cost less through the disk than all do as rows. */
+    void liftWithDisk() {
+        hasDisk = true;
+        lift();
     }
 
     /** The totals are whole: once their first part is sent, they cannot be refused. */

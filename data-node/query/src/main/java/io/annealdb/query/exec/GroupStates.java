@@ -152,6 +152,13 @@ final class GroupStates {
 
     /** Takes in a run: its first columns are the arguments of the aggregates, in order. */
     void add(int group, SeriesColumns run, RunCutter cutter) {
+        add(group, run, cutter, () -> {});
+    }
+
+    /**
+     * @param afterCut run once the cutter has the buckets, before they get any value
+     */
+    void add(int group, SeriesColumns run, RunCutter cutter, Runnable afterCut) {
         if (run.size() == 0) {
             return;
         }
@@ -159,6 +166,7 @@ final class GroupStates {
             cells.beginSparse(buckets.size());
         }
         cutter.cut(run.times(), buckets, group);
+        afterCut.run();
         int[] slots = cutter.hasShortSpans() ? cutter.slotsByRow() : null;
         SeriesColumns.Column[] columns = run.columns();
         for (int call = 0; call < reached.length; call++) {

@@ -158,25 +158,38 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         SeriesColumns columns = reader().read(run);
         SeriesColumns counted =
                 what.filtersRows() ? what.filter().counted(columns, false) : columns;
-        for (int step = 0; step < thinning.size(); step++) {
-            thinning.get(step).read(run.size());
+        if (!thinning.isEmpty()) {
+            thinBefore(run);
         }
         if (counted.size() > 0) {
             rows += needsOneRow ? 1 : counted.size();
             for (SeriesColumns step : RunSteps.of(counted, what, holding)) {
                 int group = group(step.series());
-                groups().add(group, step);
-                thin(group, step);
+                if (thinning.isEmpty()) {
+                    groups().add(group, step);
+                } else {
+                    addThinned(group, step);
+                }
                 noticeFilled(group, false);
             }
         }
     }
 
-    private void thin(int group, SeriesColumns run) {
-        if (!thinning.isEmpty()) {
-            thinning.forEach(step -> step.added(groups(), group, run));
-            held.shrinkTo(groups().heapBytes());
+    private void thinBefore(SeriesColumns run) {
+        for (QuantileThinning step : thinning) {
+            if (step.before(groups(), run)) {
+                long bytes = groups().heapBytes();
+                held.shrinkTo(bytes);
+                if (holding.spill().wants(0, bytes)) {
+                    writeDown();
+                }
+            }
         }
+    }
+
+    private void addThinned(int group, SeriesColumns run) {
+        groups().add(group, run, () -> thinning.forEach(step -> step.cut(groups(), group, run)));
+        held.shrinkTo(groups().heapBytes());
     }
 
     @Override
@@ -259,7 +272,9 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         long bytes = taken;
         if (held.isDue(bytes)) {
             long ofRows = closed ? groups().stateBytes() : bytes;
-            if (holding.spill().wants(bytes - held.notified(), ofRows) && !hasFewLarge()) {
+            if (holding.spill().wants(bytes - held.notified(), ofRows)
+                    && !hasFewLarge()
+                    && !Iterables.any(thinning, step -> step.delaysSpill(groups()))) {
                 makeRoom(bytes);
                 bytes = groups().heapBytes();
             }
@@ -294,6 +309,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         groups = closed ? groups().withoutRows() : new HeldGroups(what, beside);
         series = null;
         known.clear();
+        thinning.forEach(QuantileThinning::spilled);
         held.release();
     }
 

@@ -90,10 +90,14 @@ final class HeldGroups {
 
     /** As {@link GroupStates#add}. */
     void add(int group, SeriesColumns run) {
+        add(group, run, () -> {});
+    }
+
+    void add(int group, SeriesColumns run, Runnable afterCut) {
         int expected = expectedBuckets(run.size());
         boolean sparse = getsOwn(group, expected) && GroupStates.isSparse(run, what.calls().size());
         Stretch to = beginChange(group, sparse ? 0 : expected);
-        to.states.add(to.group, run, cutter());
+        to.states.add(to.group, run, cutter(), afterCut);
         endChange(group);
     }
 
@@ -117,7 +121,7 @@ final class HeldGroups {
         return cutter().bucket(minTime) == cutter().bucket(maxTime);
     }
 
-    /** It has cut the run that was added last. */
+    /** It has cut the run that came last. */
     RunCutter cutter() {
         if (cutter == null) {
             cutter = new RunCutter(what.times(), !beside.ofSubquery());

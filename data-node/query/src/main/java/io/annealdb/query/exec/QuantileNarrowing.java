@@ -6,12 +6,11 @@ import io.annealdb.query.partial.QuantilePartial;
 import java.util.BitSet;
 import java.util.Map;
 
-/** Gives each bucket its {@link QuantileRanges}, once it has had its first rows. */
+/** Gives each bucket its {@link QuantileRanges} before its first rows. */
 final class QuantileNarrowing implements QuantileThinning {
     private final QuantileRanges ranges;
     private final int[] calls;
     private final BitSet done = new BitSet(); // by slot
-    private GroupStates states; // that these slots are of
 
     QuantileNarrowing(QuantileRanges ranges, int[] calls) {
         this.ranges = ranges;
@@ -19,11 +18,7 @@ final class QuantileNarrowing implements QuantileThinning {
     }
 
     @Override
-    public void added(HeldGroups groups, int group, SeriesColumns run) {
-        if (states != groups.shared()) {
-            states = groups.shared();
-            done.clear();
-        }
+    public void cut(HeldGroups groups, int group, SeriesColumns run) {
         RunCutter cutter = groups.cutter();
         Map<QuantileRanges.Cell, KeyRanges> ofGroup = null;
         for (int span = 0; span < cutter.spans(); span++) {
@@ -31,12 +26,17 @@ final class QuantileNarrowing implements QuantileThinning {
             if (!done.get(slot)) {
                 done.set(slot);
                 ofGroup = ofGroup == null ? ranges.of(groups.numbers().key(group)) : ofGroup;
-                narrow(slot, ofGroup);
+                narrow(groups.shared(), slot, ofGroup);
             }
         }
     }
 
-    private void narrow(int slot, Map<QuantileRanges.Cell, KeyRanges> ofGroup) {
+    @Override
+    public void spilled() {
+        done.clear();
+    }
+
+    private void narrow(GroupStates states, int slot, Map<QuantileRanges.Cell, KeyRanges> ofGroup) {
         for (int call : calls) {
             KeyRanges some = ofGroup.get(new QuantileRanges.Cell(states.start(slot), call));
             int cell = some == null ? Cells.NONE : states.cells().find(slot, call);

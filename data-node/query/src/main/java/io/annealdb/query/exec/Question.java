@@ -499,7 +499,7 @@ public sealed interface Question<A> {
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
         public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
-            return of(rows, ThinningChoice.ofSentRows(this).steps(), holding);
+            return of(rows, ThinningChoice.ofSentRows(this).steps(holding), holding);
         }
 
         GroupTotals of(

@@ -7,6 +7,8 @@ import io.annealdb.points.Page;
 import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardContent;
+import io.annealdb.query.Holding;
+import io.annealdb.query.Spill;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,14 +28,17 @@ record ThinningChoice(Question.Totals question, boolean picks, double bucketRows
     /** Each takes eight bytes while groups are compared. */
     private static final int SERIES_MAX = 1 << 17;
 
-    /** Fewer rows a series are sent in less time than the series are listed. */
-    private static final int SERIES_ROWS_MIN = 16;
+    /** Of a series; fewer are sent in less time than they are picked from. */
+    private static final int BUCKET_ROWS_MIN = 16;
+
+    /** With its share of a bucket, and room to grow. */
+    private static final int LISTED_VALUE_BYTES = 12;
 
     private static final int PAGE_BYTES = 256 << 10;
     private static final HashFunction HASH = Hashing.farmHashFingerprint64();
 
     /** On the thread that reads the copy, before its parts are begun. */
-    static ThinningChoice of(Question.Totals question, ShardContent copy) {
+    static ThinningChoice of(Question.Totals question, ShardContent copy, Holding holding) {
         QuantilePass pass = question.pass();
         Optional<ScanEstimate> size =
                 pass.sampledMin() > 0 || pass.picked().size() > 0
@@ -42,13 +47,14 @@ record ThinningChoice(Question.Totals question, boolean picks, double bucketRows
         if (size.isEmpty()) {
             return new ThinningChoice(question, false, Double.POSITIVE_INFINITY);
         }
+        double bucketRows = (double) size.get().rows() / Math.max(1, pass.shardBuckets());
         boolean picks =
                 pass.picked().size() > 0
                         && size.get().series() >= SERIES_MIN
-                        && size.get().rows() >= SERIES_ROWS_MIN * size.get().series()
+                        && bucketRows >= BUCKET_ROWS_MIN * size.get().series()
+                        && hasRoomForASeries(question.what(), size.get(), holding)
                         && hasOneSeriesAGroup(question, copy);
-        return new ThinningChoice(
-                question, picks, size.get().rows() / Math.max(1, question.what().buckets()));
+        return new ThinningChoice(question, picks, bucketRows);
     }
 
     /** For rows that another node has sent: none of them is to come twice. */
@@ -57,21 +63,39 @@ record ThinningChoice(Question.Totals question, boolean picks, double bucketRows
     }
 
     /** For one part of the scan. */
-    List<QuantileThinning> steps() {
+    List<QuantileThinning> steps(Holding holding) {
         QuantilePass pass = question.pass();
         if (pass == QuantilePass.WHOLE) {
             return List.of();
+        }
+        Runnable thinned =
+                holding instanceof BoundedHolding bounded ? bounded::liftWithDisk : () -> {};
+        if (picks || pass.ranges().isPresent()) {
+            thinned.run();
         }
         int[] calls = question.what().quantileCalls();
         List<QuantileThinning> steps = new ArrayList<>();
         pass.ranges().ifPresent(ranges -> steps.add(new QuantileNarrowing(ranges, calls)));
         if (picks) {
-            steps.add(new QuantilePicking(pass.picked(), calls));
+            steps.add(new QuantilePicking(pass.picked(), calls, seriesBytesMax(holding)));
         }
         if (pass.sampledMin() > 0) {
-            steps.add(new QuantileSampling(calls, pass.sampledMin(), bucketRows));
+            steps.add(new QuantileSampling(calls, pass.sampledMin(), bucketRows, thinned));
         }
         return steps;
+    }
+
+    private static boolean hasRoomForASeries(Aggregation what, ScanEstimate size, Holding holding) {
+        double values = (double) size.rows() / size.series() * what.quantileCalls().length;
+        return LISTED_VALUE_BYTES * values <= seriesBytesMax(holding);
+    }
+
+    private static long seriesBytesMax(Holding holding) {
+        Spill spill =
+                holding instanceof BoundedHolding bounded
+                        ? bounded.withheldSpill()
+                        : holding.spill();
+        return spill.bytesInMemory();
     }
 
     private static boolean hasOneSeriesAGroup(Question.Totals question, ShardContent copy) {

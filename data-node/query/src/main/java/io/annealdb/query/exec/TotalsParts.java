@@ -5,6 +5,8 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.HeldGroups.Stretch;
+import io.annealdb.query.partial.QuantilePartial;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -23,15 +25,22 @@ final class TotalsParts implements Iterator<byte[]> {
     private static final int GROUP = 1;
     private static final int GROUP_WITH_HEADS = 2;
 
+    /** Of the values of one bucket that are read from disk to be sent. */
+    private static final int BUCKET_BYTES_MAX = 8 << 20;
+
     private final Aggregation what;
     private final ReadGroups all;
     private final ReadGroups.Numbers numbers;
     private final long rows;
     private final int partBytes;
+    private final int[] quantileCalls;
     private final Holding holding;
     private boolean begun;
     private GroupKey key;
     private Iterator<Stretch> rest = Collections.emptyIterator(); // of that group
+    private GroupStates states; // of the stretch that is being sent
+    private int[] slots = {};
+    private int sentSlots;
 
     /**
      * @param partBytes a part ends after the group, or the stretch of one, with which it is so long
@@ -42,12 +51,13 @@ final class TotalsParts implements Iterator<byte[]> {
         this.numbers = all.numbers();
         this.rows = rows;
         this.partBytes = partBytes;
+        this.quantileCalls = what.quantileCalls();
         this.holding = holding;
     }
 
     @Override
     public boolean hasNext() {
-        return !begun || rest.hasNext() || numbers.hasNext();
+        return !begun || isInStretch() || rest.hasNext() || numbers.hasNext();
     }
 
     @Override
@@ -62,23 +72,66 @@ final class TotalsParts implements Iterator<byte[]> {
         }
         begun = true;
         while (hasNext() && out.size() < partBytes) {
-            if (!rest.hasNext()) {
-                int group = numbers.next();
-                key = all.groups().numbers().key(group);
-                rest = all.groups().stretches(group).iterator();
+            if (!isInStretch()) {
+                nextStretch();
             }
-            write(rest.next(), out);
+            write(nextSlots(), out);
         }
         out.writeByte(END);
         return out.toBytes();
     }
 
-    private void write(Stretch stretch, ByteWriter out) {
-        int[] slots = stretch.states().slots(stretch.group());
-        boolean heads = BucketCodec.needHeads(stretch.states(), slots);
+    private boolean isInStretch() {
+        return sentSlots < slots.length;
+    }
+
+    private void nextStretch() {
+        if (!rest.hasNext()) {
+            int group = numbers.next();
+            key = all.groups().numbers().key(group);
+            rest = all.groups().stretches(group).iterator();
+        }
+        Stretch stretch = rest.next();
+        states = stretch.states();
+        slots = states.slots(stretch.group());
+        sentSlots = 0;
+    }
+
+    /** All that are left, unless more than a part of their values is on disk. */
+    private int[] nextSlots() {
+        int from = sentSlots;
+        if (quantileCalls.length == 0) {
+            sentSlots = slots.length;
+            return slots;
+        }
+        for (long bytes = 0; isInStretch() && bytes < partBytes; sentSlots++) {
+            bytes += fitBucket(slots[sentSlots]);
+        }
+        return Arrays.copyOfRange(slots, from, sentSlots);
+    }
+
+    /** Returns what a bucket has on disk; one with too much for a message loses its values. */
+    private long fitBucket(int slot) {
+        long bytes = 0;
+        for (int call : quantileCalls) {
+            int cell = states.cells().find(slot, call);
+            if (cell != Cells.NONE && states.calls().get(call) instanceof QuantilePartial state) {
+                long more = state.bytesOnDisk(cell);
+                if (bytes + more > BUCKET_BYTES_MAX) {
+                    state.lose(cell);
+                } else {
+                    bytes += more;
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private void write(int[] some, ByteWriter out) {
+        boolean heads = BucketCodec.needHeads(states, some);
         out.writeByte(heads ? GROUP_WITH_HEADS : GROUP);
         key.write(out);
-        BucketCodec.send(stretch.states(), slots, heads, out);
+        BucketCodec.send(states, some, heads, out);
     }
 
     /**

@@ -37,7 +37,7 @@ final class TotalsScan {
     }
 
     GroupTotals of(ShardContent copy, Question.Means means) {
-        ThinningChoice thinning = ThinningChoice.of(question, copy);
+        ThinningChoice thinning = ThinningChoice.of(question, copy, holding);
         int partsMax =
                 what.keepsValues() || what.picksPoints()
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
@@ -49,7 +49,7 @@ final class TotalsScan {
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
         for (ShardContent.Part part : scanned) {
-            parts.add(() -> total(part, rowByRow, thinning.steps()));
+            parts.add(() -> total(part, rowByRow, thinning.steps(holding)));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
         GroupTotals all = new GroupTotals(what, holding);

@@ -98,6 +98,24 @@ final class BucketKeys {
         return bag.heapBytes() - before;
     }
 
+    /** What {@link #spillTo} frees. */
+    long spillable() {
+        return sample == null ? bag.heapBytes() : sample.heapBytes();
+    }
+
+    void spillTo(Spill spill) {
+        if (sample == null) {
+            bag.spillTo(spill);
+        } else {
+            sample.spillTo(spill);
+        }
+    }
+
+    /** What {@link #send} has to read. */
+    long bytesOnDisk() {
+        return sample == null ? bag.bytesOnDisk() : sample.bytesOnDisk();
+    }
+
     /** Adds rows of one value. */
     void addEqual(long bits, int rows) {
         if (picked != null) {
@@ -115,7 +133,8 @@ final class BucketKeys {
         setPicked(new PickedKeys(count(), places, bag.keysAt(places)));
     }
 
-    private void lose(long more) {
+    /** It has no results from here on, but counts its keys and so many more. */
+    void lose(long more) {
         setPicked(PickedKeys.lost(count() + more));
     }
 
@@ -189,7 +208,7 @@ final class BucketKeys {
         if (sample == null && !lists(listedMin)) {
             return Optional.empty();
         }
-        KeySample some = sample == null ? sampleOfBag(count()) : sample;
+        KeySample some = sample == null ? sampleOfBag(count()) : sample.inMemory();
         return Optional.of(
                 KeyRanges.union(
                         Arrays.stream(quantiles.places(count()))
@@ -244,21 +263,30 @@ final class BucketKeys {
 
     /** As {@link KeyBag#save}. */
     void save(ByteWriter out) {
+        write(bag, sample, out);
+    }
+
+    /** The same for another node, with the keys that are on disk. */
+    void send(ByteWriter out) {
+        write(bag.inMemory(), sample == null ? null : sample.inMemory(), out);
+    }
+
+    private void write(KeyBag kept, KeySample sampled, ByteWriter out) {
         if (picked != null) {
             out.writeUnsigned(PICKED_MARK);
             picked.save(out);
             return;
         }
-        if (sample != null) {
+        if (sampled != null) {
             out.writeUnsigned(SAMPLED_MARK);
-            sample.save(out);
+            sampled.save(out);
             return;
         }
         if (dropped != null) {
             out.writeUnsigned(NARROWED_MARK);
             dropped.save(out);
         }
-        bag.save(out);
+        kept.save(out);
     }
 
     /** As {@link KeyBag#load}. */
@@ -270,7 +298,7 @@ final class BucketKeys {
             return keys;
         }
         if (count == SAMPLED_MARK) {
-            keys.sample = KeySample.load(in);
+            keys.sample = KeySample.load(in, from);
             return keys;
         }
         if (count == NARROWED_MARK) {

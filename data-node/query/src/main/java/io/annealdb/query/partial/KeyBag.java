@@ -2,6 +2,7 @@ package io.annealdb.query.partial;
 
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
+import io.annealdb.points.Each;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
@@ -367,6 +368,32 @@ final class KeyBag implements RankSearch.Source {
                 }
             }
         }
+    }
+
+    long bytesOnDisk() {
+        return Long.BYTES * Each.sum(segments, Segment::length);
+    }
+
+    /** The same keys, of which none is on disk. */
+    KeyBag inMemory() {
+        if (segments.isEmpty()) {
+            return this;
+        }
+        KeyBag all = new KeyBag(floats);
+        all.count = count;
+        forEach(
+                new RankSearch.Sink() {
+                    @Override
+                    public void listed(long[] keys, int length) {
+                        all.listed.add(false, keys, 0, length);
+                    }
+
+                    @Override
+                    public void counted(long[] pairs, int length) {
+                        all.addCounted(Arrays.copyOf(pairs, length));
+                    }
+                });
+        return all;
     }
 
     /** Writes them for {@link #load}; those on disk stay where they are. */

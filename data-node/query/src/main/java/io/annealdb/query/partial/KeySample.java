@@ -1,13 +1,17 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import io.annealdb.query.Spill;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A random sample of the keys of a bucket, which says between which two a quantile lies. Of n keys
- * it has about n^(2/3): as many as lie between those two. For one thread.
+ * it has about n^(2/3): as many as lie between those two. Some may be on disk. For one thread.
  */
 final class KeySample implements RankSearch.Sink {
     /** At first one key of 2^3 is taken. */
@@ -23,7 +27,14 @@ final class KeySample implements RankSearch.Sink {
 
     private static final long MULTIPLIER = 6364136223846793005L;
 
-    private long[] keys = new long[16];
+    private static final int FIRST_KEYS = 16;
+
+    /** Keys on disk. */
+    private record Segment(long at, int size, int level) {}
+
+    private List<Segment> segments = List.of();
+    private Spill spill; // null without segments
+    private long[] keys = new long[FIRST_KEYS];
     private int size;
     private int level = FIRST_LEVEL; // each key stands for 2^level
     private long count;
@@ -115,14 +126,57 @@ final class KeySample implements RankSearch.Sink {
         return kept;
     }
 
+    /** Takes in those of the same statement. */
     void addAll(KeySample others) {
         count += others.count;
-        while (level < others.level) {
+        others.segments.forEach(segment -> addSegment(segment, others.spill));
+        addKeys(Arrays.copyOf(others.keys, others.size), others.level);
+    }
+
+    private void addSegment(Segment segment, Spill where) {
+        segments = segments.isEmpty() ? new ArrayList<>() : segments;
+        segments.add(segment);
+        spill = where;
+    }
+
+    /** Writes what is in memory to disk. */
+    void spillTo(Spill where) {
+        if (size > 0) {
+            addSegment(new Segment(where.append(keys, size), size, level), where);
+        }
+        keys = new long[FIRST_KEYS];
+        size = 0;
+    }
+
+    /** The same sample, of which nothing is on disk. */
+    KeySample inMemory() {
+        if (segments.isEmpty()) {
+            return this;
+        }
+        KeySample all = new KeySample(random);
+        all.count = count;
+        all.addKeys(Arrays.copyOf(keys, size), level);
+        for (Segment segment : segments) {
+            long[] read = new long[segment.size];
+            spill.read(segment.at, read, read.length);
+            all.addKeys(read, segment.level);
+        }
+        return all;
+    }
+
+    /** At most that much more is in it once it is {@link #inMemory}. */
+    long bytesOnDisk() {
+        long full = (long) Math.pow(2.0 * count, 2 / 3.0) * 2;
+        return Long.BYTES * Math.min(Each.sum(segments, Segment::size), full);
+    }
+
+    /** Changes the array. */
+    private void addKeys(long[] theirs, int theirLevel) {
+        while (level < theirLevel) {
             halve();
         }
-        long[] theirs = Arrays.copyOf(others.keys, others.size);
         int length = theirs.length;
-        for (int at = others.level; at < level; at++) {
+        for (int at = theirLevel; at < level; at++) {
             length = halve(theirs, length);
         }
         keys = Arrays.copyOf(keys, Math.max(keys.length, size + length));
@@ -134,7 +188,8 @@ final class KeySample implements RankSearch.Sink {
     }
 
     /**
-     * The least and the greatest key of a range that nearly always has the key at a place.
+     * The least and the greatest key of a range that nearly always has the key at a place; only of
+     * one that is {@link #inMemory}.
      *
      * @param place among all keys, from 0
      */
@@ -149,8 +204,15 @@ final class KeySample implements RankSearch.Sink {
         };
     }
 
+    /** Writes it for {@link #load}; what is on disk stays where it is. */
     void save(ByteWriter out) {
         out.writeUnsigned(count);
+        out.writeUnsigned(segments.size());
+        for (Segment segment : segments) {
+            out.writeUnsigned(segment.at);
+            out.writeUnsigned(segment.size);
+            out.writeUnsigned(segment.level);
+        }
         out.writeUnsigned(level);
         out.writeUnsigned(size);
         for (int at = 0; at < size; at++) {
@@ -159,13 +221,21 @@ final class KeySample implements RankSearch.Sink {
     }
 
     /**
+     * @param from has those on disk; {@link Spill#NONE} for the bytes of another node
      * @throws MalformedException if these are not the bytes of {@link #save}
      */
-    static KeySample load(ByteReader in) {
+    static KeySample load(ByteReader in, Spill from) {
         long count = in.readUnsigned();
         KeySample sample = new KeySample(count);
         sample.count = count;
-        sample.level = in.readCount(LEVEL_MAX, "halvings of a sample");
+        for (int left = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
+                left > 0;
+                left--) {
+            long at = in.readUnsigned();
+            int size = in.readCount(Integer.MAX_VALUE, "sampled values");
+            sample.addSegment(new Segment(at, size, readLevel(in)), from);
+        }
+        sample.level = readLevel(in);
         sample.size = in.readCount(in.remaining() / Long.BYTES, "sampled values");
         if (count < sample.size || sample.level < FIRST_LEVEL) {
             throw new MalformedException("a sample of " + sample.size + " among " + count);
@@ -175,5 +245,9 @@ final class KeySample implements RankSearch.Sink {
             sample.keys[at] = in.readLong();
         }
         return sample;
+    }
+
+    private static int readLevel(ByteReader in) {
+        return in.readCount(LEVEL_MAX, "halvings of a sample");
     }
 }

@@ -100,12 +100,12 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public long spillable(int slot) {
-        return slot < buckets.size() ? buckets.get(slot).bag().heapBytes() : 0;
+        return slot < buckets.size() ? buckets.get(slot).spillable() : 0;
     }
 
     @Override
     public void spill(int slot, Spill spill) {
-        change(slot, keys -> keys.bag().spillTo(spill));
+        change(slot, keys -> keys.spillTo(spill));
     }
 
     @Override
@@ -127,10 +127,16 @@ public final class QuantilePartial implements PartialAggregate {
     /** These keep only a sample, and have no results from here on. */
     public void sample(LongLists lists, long seed) {
         for (int slot = 0; slot < buckets.size(); slot++) {
-            long ofSlot = (seed << Integer.SIZE) + slot;
             if (lists.contain(buckets.get(slot))) {
-                change(slot, keys -> keys.sample(ofSlot));
+                sample(slot, seed);
             }
+        }
+    }
+
+    /** The same of one bucket. */
+    public void sample(int slot, long seed) {
+        if (at(slot).isWhole()) {
+            change(slot, keys -> keys.sample((seed << Integer.SIZE) + slot));
         }
     }
 
@@ -178,7 +184,17 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void send(int slot, ByteWriter out) {
-        save(slot, out);
+        at(slot).send(out);
+    }
+
+    /** What {@link #send} has to read. */
+    public long bytesOnDisk(int slot) {
+        return at(slot).bytesOnDisk();
+    }
+
+    /** Leaves a bucket that has values to the next pass. */
+    public void lose(int slot) {
+        change(slot, keys -> keys.lose(0));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.annealdb.query.select;
 
 import io.annealdb.points.Each;
+import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.PointBudget;
@@ -59,14 +60,16 @@ final class QuantilePasses {
                         .toList();
         Quantiles picked = mayPick ? picked(what, Quantiles.of(calls), shards) : Quantiles.NONE;
         long counted = budget.mark();
-        GroupTotals totals = read.apply(QuantilePass.first(sampledMin(shards), picked));
+        QuantilePass first =
+                QuantilePass.first(sampledMin(shards), picked, shardBuckets(what, shards));
+        GroupTotals totals = read.apply(first);
         if (areExact(totals, calls)) {
             return totals;
         }
         QuantileRanges ranges = new QuantileTotals(totals, calls).ranges();
         totals.close();
         budget.rewind(counted);
-        totals = read.apply(QuantilePass.second(ranges, picked));
+        totals = read.apply(first.second(ranges));
         if (areExact(totals, calls)) {
             return totals;
         }
@@ -89,6 +92,17 @@ final class QuantilePasses {
         int shardGroups = ExactSums.shardGroups(shards).size();
         return Math.max(
                 SAMPLED_IN_SHARD_MIN, SAMPLED_MIN * shardGroups / Math.max(1, shards.size()));
+    }
+
+    private static int shardBuckets(Aggregation what, List<ShardSource> shards) {
+        double longest = 0;
+        for (TimeRange group : ExactSums.shardGroups(shards)) {
+            double end = Math.min(group.end(), what.lastTime());
+            longest = Math.max(longest, end - Math.max(group.start(), what.firstTime()));
+        }
+        return what.times().interval() == 0
+                ? 1
+                : (int) Math.ceil(longest / what.times().interval());
     }
 
     private static boolean areExact(GroupTotals totals, List<Aggregate> calls) {

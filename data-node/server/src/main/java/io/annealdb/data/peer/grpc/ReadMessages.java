@@ -157,6 +157,7 @@ final class ReadMessages {
     private static QuantilePassProto.Builder encode(QuantilePass pass) {
         QuantilePassProto.Builder out =
                 QuantilePassProto.newBuilder()
+                        .setShardBuckets(pass.shardBuckets())
                         .setSampledMin(pass.sampledMin())
                         .addAllPickedRanks(pass.picked().ranks())
                         .setPickedMedian(pass.picked().median());
@@ -175,7 +176,8 @@ final class ReadMessages {
                 pass.hasRanges()
                         ? Optional.of(QuantileRanges.decode(pass.getRanges().toByteArray()))
                         : Optional.empty(),
-                new Quantiles(pass.getPickedRanksList(), pass.getPickedMedian()));
+                new Quantiles(pass.getPickedRanksList(), pass.getPickedMedian()),
+                pass.getShardBuckets());
     }
 
     /** Merges the parts in which a node has sent totals. */

@@ -75,8 +75,8 @@ class AcrossShardsMessagesTest {
                                 List.of(new CallSpec.Aggregate("median", column, 0, List.of(), 0)),
                                 new ReadTimes(0, 9, TimeBuckets.NONE, true, 0)));
         Quantiles picked = new Quantiles(List.of(99.9), true);
-        QuantilePass first = QuantilePass.first(512, picked);
-        QuantilePass second = QuantilePass.second(new QuantileRanges(), picked);
+        QuantilePass first = QuantilePass.first(512, picked, 24);
+        QuantilePass second = first.second(new QuantileRanges());
 
         assertThat(received(median).pass()).isSameAs(QuantilePass.WHOLE);
         assertThat(received(median.in(first)).pass()).isEqualTo(first);

@@ -183,12 +183,16 @@ final class DecimalFloats {
         }
         int at = in.position();
         int wanted = Math.min(count, into.length);
-        long[] corrections = new long[corrected ? wanted : 0];
-        IntColumn.readFrames(source, at, to, corrections.length, corrections, 0);
-        at = IntColumn.skipFrames(source, at, to, corrected ? count : 0);
-        IntColumn.read(source, at, to, wanted, into);
+        IntColumn.read(
+                source,
+                IntColumn.skipFrames(source, at, to, corrected ? count : 0),
+                to,
+                wanted,
+                into);
         divide(into, wanted, DIVISORS[number]);
-        correct(into, corrections);
+        if (corrected) {
+            IntColumn.addZigzagFrames(source, at, to, wanted, into);
+        }
         for (int i = 0; i < missed && places[i] < wanted; i++) {
             into[places[i]] = values[i];
         }
@@ -197,12 +201,6 @@ final class DecimalFloats {
     private static void divide(long[] into, int count, double divisor) {
         for (int i = 0; i < count; i++) {
             into[i] = decimalBits(into[i], divisor);
-        }
-    }
-
-    private static void correct(long[] into, long[] corrections) {
-        for (int i = 0; i < corrections.length; i++) {
-            into[i] += corrections[i] >>> 1 ^ -(corrections[i] & 1);
         }
     }
 }

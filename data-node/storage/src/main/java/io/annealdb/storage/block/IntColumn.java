@@ -96,6 +96,21 @@ final class IntColumn {
         }
     }
 
+    /** Adds the first so many signed numbers of some frames to those in an array. */
+    static void addZigzagFrames(byte[] source, int from, int to, int count, long[] into) {
+        long[] frame = new long[Math.min(FRAME, count)];
+        int at = from;
+        for (int done = 0; done < count; done += FRAME) {
+            int length = Math.min(FRAME, count - done);
+            int width = widthAt(source, at++, to, length);
+            PackedBits.read(source, at, length, width, frame, 0);
+            for (int i = 0; i < length; i++) {
+                into[done + i] += frame[i] >>> 1 ^ -(frame[i] & 1);
+            }
+            at += PackedBits.bytes(length, width);
+        }
+    }
+
     private static int widthAt(byte[] source, int at, int to, int length) {
         int width = at < to ? source[at] & 0xFF : 255;
         if (width > 64 || at + 1 + PackedBits.bytes(length, width) > to) {

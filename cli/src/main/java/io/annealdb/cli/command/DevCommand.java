@@ -160,7 +160,7 @@ final class DevCommand implements Callable<Integer> {
     }
 
     private String heap() {
-        return context.environment().getOrDefault(HEAP_VARIABLE, HEAP_DEFAULT);
+        return context.variable(HEAP_VARIABLE, HEAP_DEFAULT);
     }
 
     private void announce(DevPlan plan) {

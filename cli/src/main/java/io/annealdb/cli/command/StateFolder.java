@@ -8,10 +8,9 @@ final class StateFolder {
     private StateFolder() {}
 
     static Path of(CommandContext context) {
-        String home = context.environment().getOrDefault("HOME", ".");
+        String home = context.variable("HOME", ".");
         String states =
-                context.environment()
-                        .getOrDefault("XDG_STATE_HOME", Path.of(home, ".local/state").toString());
+                context.variable("XDG_STATE_HOME", Path.of(home, ".local/state").toString());
         return Path.of(states, "anneal");
     }
 }

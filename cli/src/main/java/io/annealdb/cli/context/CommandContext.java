@@ -21,4 +21,10 @@ public record CommandContext(
     public CommandContext {
         environment = Map.copyOf(environment);
     }
+
+    /** One that is set to nothing counts as unset, as in the launcher. */
+    public String variable(String name, String otherwise) {
+        String value = environment.getOrDefault(name, "");
+        return value.isEmpty() ? otherwise : value;
+    }
 }

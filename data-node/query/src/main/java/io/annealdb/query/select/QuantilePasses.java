@@ -31,7 +31,7 @@ final class QuantilePasses {
     private static final int PICKED_MAX = 8;
 
     /** With fewer values in all shards, a second pass costs a bucket more than it saves. */
-    private static final int SAMPLED_MIN = 1_536;
+    private static final int SAMPLED_MIN = 2_048;
 
     /** A shard's sample of fewer takes about as much room as they do. */
     private static final int SAMPLED_IN_SHARD_MIN = 128;

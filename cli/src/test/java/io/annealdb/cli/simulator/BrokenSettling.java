@@ -21,6 +21,7 @@ import io.annealdb.storage.Engine;
 import io.annealdb.storage.Fence;
 import io.annealdb.storage.Forgetting;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Settling;
 import io.annealdb.storage.Shard;
@@ -68,7 +69,9 @@ enum BrokenSettling implements Sabotage {
                                     rows ->
                                             barred(shard, rows.stampAt(0))
                                                     ? BrokenEngine.stored(shard, rows)
-                                                    : shard.writeFresh(rows));
+                                                    : shard.writeFresh(
+                                                                    List.of(FreshWrite.first(rows)))
+                                                            .get(0));
                         } else if (call.is("deleteFresh")
                                 && barred(shard, ((Delete) call.arguments()[0]).stamp())) {
                             shard.store((Delete) call.arguments()[0]);

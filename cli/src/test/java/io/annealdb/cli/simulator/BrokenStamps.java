@@ -7,6 +7,7 @@ import io.annealdb.points.time.ClockBound;
 import io.annealdb.proto.Envelope;
 import io.annealdb.storage.Engine;
 import io.annealdb.storage.FreshOutcome;
+import io.annealdb.storage.FreshWrite;
 import io.annealdb.storage.LateOutcome;
 import io.annealdb.storage.Shard;
 import java.time.InstantSource;
@@ -91,7 +92,8 @@ enum BrokenStamps implements Sabotage {
                             Rows rows = (Rows) call.arguments()[0];
                             for (int row = 0; row < rows.size(); row++) {
                                 int at = row;
-                                shard.writeFresh(rows.where(each -> each == at));
+                                shard.writeFresh(
+                                        List.of(FreshWrite.first(rows.where(each -> each == at))));
                             }
                             return call.is("storeLate") ? new LateOutcome.Stored() : null;
                         }

@@ -5,7 +5,10 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.Spill;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds what totals take while they are computed for another node. Values do not go to disk. */
+/**
+ * Bounds what totals take while they are computed for another node. They have no disk to go to,
+ * until {@link #liftWithDisk}.
+ */
 final class BoundedHolding implements Holding {
     private final Holding counted;
     private final AtomicLong held = new AtomicLong();

@@ -18,9 +18,7 @@ import java.util.Optional;
  * </pre>
  */
 final class BucketKeys {
-    /**
-     * They stand where a bag begins with its count, so one that is whole reads as it always has.
-     */
+    /** Marks stand in place of a bag's count: a whole one has none, and all releases read it. */
     private static final long SAMPLED_MARK = -1;
 
     private static final long NARROWED_MARK = -2;

@@ -50,6 +50,8 @@ class AssumedNamesTest {
                 "SELECT count(v) FROM m GROUP BY host SLIMIT 1",
                 "SELECT v FROM m GROUP BY * SLIMIT 2",
                 "SELECT * FROM /.*/ GROUP BY * LIMIT 1 SLIMIT 1",
+                "SELECT max(x) FROM (SELECT last(v) AS x FROM m) GROUP BY host SLIMIT 1",
+                "SELECT v FROM (SELECT v FROM m) GROUP BY host SLIMIT 9",
                 "SELECT sum(*) FROM (SELECT max(*) FROM (SELECT * FROM m) GROUP BY host)");
     }
 

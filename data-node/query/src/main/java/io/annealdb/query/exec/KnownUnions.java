@@ -57,6 +57,9 @@ final class KnownUnions {
         if (question instanceof Question.FieldsByMeasurement fields) {
             return key(shards, fields.where(), List.of(kind, place(fields.range())));
         }
+        if (question instanceof Question.Measurements names) {
+            return key(shards, names.where(), List.of(kind, place(names.range())));
+        }
         if (question instanceof Question.TagKeys keys) {
             return key(shards, keys.where(), List.of(kind, place(keys.range())));
         }

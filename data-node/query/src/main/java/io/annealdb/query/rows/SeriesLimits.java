@@ -31,11 +31,12 @@ public record SeriesLimits(long start, long end, long seriesMax) {
     }
 
     /** Whether some groups may be left out. */
-    boolean slices() {
+    public boolean slices() {
         return start > 0 || end < Long.MAX_VALUE;
     }
 
-    boolean counts() {
+    /** Whether series are counted for {@code max-select-series}. */
+    public boolean counts() {
         return seriesMax > 0;
     }
 

@@ -99,7 +99,9 @@ record SelectPlan(
      */
     void prepareSubqueries(List<String> around) {
         for (SubquerySource subquery : subqueries) {
-            subquery.prepareFor(parts.get(0), distinguishingTags(bound().groupedAlsoBy(around)));
+            Part first = parts.get(0);
+            Part grouped = new Part(bound().groupedAlsoBy(around), first.schema(), first.reads());
+            subquery.prepareFor(grouped, distinguishingTags(grouped.bound()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query.select;
 
+import com.google.common.base.Suppliers;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -12,6 +13,7 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardSource;
@@ -29,9 +31,11 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The answer to a subquery as series: its columns are their fields, the tags it is grouped by their
@@ -45,7 +49,13 @@ final class SubquerySource implements SeriesSource {
     private QueryContext context;
     private SelectPlan plan;
     private List<String> around = List.of();
+    private Optional<SubquerySlice> slice = Optional.empty();
+    private final Supplier<Optional<SubquerySlice.Attempt>> firstAttempt =
+            Suppliers.memoize(() -> attempt(0));
+
+    /** Under a slice it may be missing the groups after that. */
     private BufferedAnswer kept;
+
     private boolean inlined;
 
     SubquerySource(SelectPlan plan, QueryContext context) {
@@ -75,6 +85,7 @@ final class SubquerySource implements SeriesSource {
     SubquerySource with(SelectPlan prepared) {
         SubquerySource other = new SubquerySource(prepared, context);
         other.around = around;
+        other.slice = slice;
         return other;
     }
 
@@ -85,10 +96,12 @@ final class SubquerySource implements SeriesSource {
     /**
      * Fits it to the statement around it, before anything is read.
      *
+     * @param outer with all tags that it is grouped by
      * @param tags that this groups by, and by which its top() and bottom() tell points apart
      */
     void prepareFor(SelectPlan.Part outer, List<String> tags) {
         around = List.copyOf(tags);
+        slice = SubquerySlice.of(outer, context);
         plan = plan.with(Each.map(plan.parts(), part -> narrowed(part, outer)));
         plan.prepareSubqueries(around);
     }
@@ -154,11 +167,15 @@ final class SubquerySource implements SeriesSource {
         if (inlined || context.limits().maxSelectSeries() > 0) {
             return;
         }
-        try (SelectResult run = plan.runWithin(around, context)) {
-            plan.expectReads(run);
+        try (SelectResult run = firstPlan().runWithin(around, context)) {
+            firstPlan().expectReads(run);
         } catch (QueryException again) {
             // It fails the same way when it is read, after what comes before it.
         }
+    }
+
+    private SelectPlan firstPlan() {
+        return firstAttempt.get().map(SubquerySlice.Attempt::plan).orElse(plan);
     }
 
     /** What the statement around it finds in it. */
@@ -238,12 +255,38 @@ final class SubquerySource implements SeriesSource {
     @Override
     public List<SeriesKey> series(SeriesPredicate predicate, QueryContext held) {
         if (kept == null) {
-            try (QueryResult answer = plan.runWithin(around, held.withLimits(context.limits()))) {
-                kept = new BufferedAnswer(new AnswerColumns(answer, outputTypes::get), held);
-            }
+            kept = bufferedSlice(held).orElseGet(() -> buffered(plan, held));
             held.room().onClose(() -> kept = null);
         }
         return kept.series(predicate);
+    }
+
+    /** Empty unless a part of the stored series gives all groups of the slice. */
+    private Optional<BufferedAnswer> bufferedSlice(QueryContext held) {
+        PointBudget budget = plan.shards().budget();
+        long counted = budget.mark();
+        Optional<SubquerySlice.Attempt> next = firstAttempt.get();
+        for (int failed = 1; next.isPresent(); next = attempt(failed++)) {
+            QueryContext part = held.part();
+            held.room().onClose(part.room()::close);
+            BufferedAnswer answer = buffered(next.get().plan(), part);
+            if (slice.orElseThrow().isComplete(next.get(), answer)) {
+                return Optional.of(answer);
+            }
+            part.room().close();
+            budget.rewind(counted);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<SubquerySlice.Attempt> attempt(int number) {
+        return slice.flatMap(some -> some.attempt(number, plan, context));
+    }
+
+    private BufferedAnswer buffered(SelectPlan some, QueryContext held) {
+        try (QueryResult answer = some.runWithin(around, held.withLimits(context.limits()))) {
+            return new BufferedAnswer(new AnswerColumns(answer, outputTypes::get), held);
+        }
     }
 
     /** The range is not looked at: it went into the subquery's own when that was compiled. */

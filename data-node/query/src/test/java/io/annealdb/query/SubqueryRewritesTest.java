@@ -127,6 +127,9 @@ class SubqueryRewritesTest {
                 "h = 'h1'",
                 "h != 'h1'",
                 "d =~ /1/",
+                "d !~ /1/",
+                "z::tag != 'h1'",
+                "_name = 'm'",
                 "z != 'h1'",
                 "z = ''",
                 "z =~ /1/",
@@ -162,6 +165,9 @@ class SubqueryRewritesTest {
                 "SELECT x FROM (SELECT x FROM (SELECT max(f) AS x FROM m$)$) WHERE h = 'h1' GROUP BY h",
                 "SELECT x FROM (SELECT f + i AS x, h AS host FROM m$) WHERE host = 'h2'",
                 "SELECT x FROM (SELECT f AS x FROM m$) WHERE x > 9",
+                "SELECT x FROM (SELECT f AS x FROM m$) WHERE x > 9 OR d = 'd1'",
+                "SELECT x FROM (SELECT f AS x FROM m$) WHERE d != 'd1' LIMIT 2",
+                "SELECT x FROM (SELECT max(f) AS x FROM m GROUP BY h$) WHERE h = 'h1' OR d = 'd1'",
                 "SELECT x FROM (SELECT f + i AS x FROM m$) ORDER BY time DESC LIMIT 2",
                 "SELECT x FROM (SELECT f + i AS x FROM m$) WHERE x > 0 LIMIT 2",
                 "SELECT x FROM (SELECT difference(f) AS x FROM m$) GROUP BY h LIMIT 1"
@@ -170,6 +176,19 @@ class SubqueryRewritesTest {
         Answer.read(cluster, statement.replace("$", ""));
         assertThat(cluster.rowsScanned()).isBetween(1, HOSTS * TIMES / 3);
         assertThat(assertSameAnswer(statement)).contains("|");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT max(x) FROM (SELECT mean(f) AS x FROM m GROUP BY h$) WHERE d = 'd1'",
+                "SELECT x FROM (SELECT f AS x FROM m$) WHERE d =~ /1/ AND x > 1 GROUP BY h SLIMIT 1",
+                "SELECT x FROM (SELECT x FROM (SELECT max(f) AS x FROM m GROUP BY d$)$) WHERE d = 'd1'"
+            })
+    void nothingIsReadForATagThatTheSubqueryDoesNotGroupBy(String statement) {
+        Answer.read(cluster, statement.replace("$", ""));
+        assertThat(cluster.rowsScanned()).isZero();
+        assertThat(assertSameAnswer(statement)).doesNotContain("|");
     }
 
     @ParameterizedTest

@@ -62,11 +62,11 @@ class SubquerySliceTest {
         assertThat(Answer.of(hosts(), statement)).contains("h=h" + first).hasLineCount(1);
     }
 
-    /** The subquery has no tag d, so it is not given that condition. */
+    /** A condition on the measurement is not given to the subquery. */
     @Test
     void groupsThatTheOuterConditionLeavesOutAreNotCounted() {
         String statement =
-                "SELECT count(f) FROM (SELECT f FROM m) WHERE h = 'h30' OR d = 'd1' GROUP BY h SLIMIT 1";
+                "SELECT count(f) FROM (SELECT f FROM m) WHERE h = 'h30' OR _name = 'n' GROUP BY h SLIMIT 1";
 
         assertThat(Answer.of(hosts(), statement)).contains("h=h30");
     }

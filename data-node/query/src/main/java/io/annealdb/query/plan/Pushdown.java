@@ -2,6 +2,7 @@ package io.annealdb.query.plan;
 
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
@@ -19,6 +20,9 @@ public final class Pushdown {
      * also keeps conditions on tags within the depth that nodes can send.
      */
     private static final int TERMS_MAX = 1_000;
+
+    private static final Expr FALSE = new Expr.BooleanLiteral(false);
+    private static final SeriesKey UNTAGGED = SeriesKey.of("any", Map.of());
 
     private final Map<String, FieldType> outerFields;
     private final BoundSelect inner;
@@ -100,6 +104,10 @@ public final class Pushdown {
     private Expr implied(Expr condition) {
         Expr expr = SeriesFilter.unwrapped(condition);
         if (!(expr instanceof Expr.Binary binary && binary.operator().logical())) {
+            Optional<Boolean> constant = constant(expr);
+            if (constant.isPresent()) {
+                return constant.get() ? null : FALSE;
+            }
             Expr pushed = expr instanceof Expr.Binary comparison ? comparison(comparison) : null;
             complete &= pushed != null;
             return pushed != null && guarded ? Exprs.and(pushed, guards(expr)) : pushed;
@@ -109,7 +117,22 @@ public final class Pushdown {
         if (binary.operator() == Operator.AND) {
             return Exprs.and(left, right);
         }
+        if (FALSE.equals(left) || FALSE.equals(right)) {
+            return FALSE.equals(left) ? right : left;
+        }
         return left == null || right == null ? null : new Expr.Binary(Operator.OR, left, right);
+    }
+
+    /** A tag that the subquery does not group by is empty in all its series. */
+    private Optional<Boolean> constant(Expr term) {
+        SeriesFilter filter = SeriesFilter.of(term, outerFields::containsKey);
+        boolean varies =
+                Iterables.any(
+                        Exprs.references(term),
+                        ref -> ref.name().equals("_name") || tag(ref.name()).isPresent());
+        return filter.exact() && !varies
+                ? Optional.of(filter.series().matches(UNTAGGED))
+                : Optional.empty();
     }
 
     private Expr comparison(Expr.Binary outer) {

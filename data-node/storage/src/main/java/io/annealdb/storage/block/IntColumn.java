@@ -60,7 +60,7 @@ final class IntColumn {
         long last = values[0];
         for (int i = 1; i < count; i++) {
             long zigzag = values[i];
-            last += zigzag >>> 1 ^ -(zigzag & 1);
+            last += signed(zigzag);
             values[i] = last;
         }
     }
@@ -105,10 +105,14 @@ final class IntColumn {
             int width = widthAt(source, at++, to, length);
             PackedBits.read(source, at, length, width, frame, 0);
             for (int i = 0; i < length; i++) {
-                into[done + i] += frame[i] >>> 1 ^ -(frame[i] & 1);
+                into[done + i] += signed(frame[i]);
             }
             at += PackedBits.bytes(length, width);
         }
+    }
+
+    private static long signed(long zigzag) {
+        return zigzag >>> 1 ^ -(zigzag & 1);
     }
 
     private static int widthAt(byte[] source, int at, int to, int length) {

@@ -31,7 +31,7 @@ public final class BucketCursor {
         } else if (near == even && time < start && time >= start - interval) {
             end = start;
             start -= interval;
-        } else if (near != even || !contains(time)) {
+        } else if (!contains(time) || even != null && near != even) {
             seek(near, time);
         }
     }

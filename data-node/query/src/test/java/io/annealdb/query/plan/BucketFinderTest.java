@@ -43,6 +43,7 @@ class BucketFinderTest {
                             round % 3 * random.nextLong(-interval / 2, interval / 2),
                             zone);
             BucketFinder finder = new BucketFinder(buckets);
+            BucketCursor cursor = new BucketCursor(buckets);
             Instant year = Instant.ofEpochSecond(random.nextLong(1_280_000_000, 1_400_000_000));
             ZoneOffsetTransition transition = zone.getRules().nextTransition(year);
             long middle =
@@ -54,6 +55,10 @@ class BucketFinderTest {
                 TimeBuckets near = finder.around(time);
                 assertThat(new long[] {near.start(time), near.end(time)})
                         .as("%d of %s", time, buckets)
+                        .containsExactly(buckets.start(time), buckets.end(time));
+                cursor.moveTo(time);
+                assertThat(new long[] {cursor.start(), cursor.end()})
+                        .as("a cursor at %d of %s", time, buckets)
                         .containsExactly(buckets.start(time), buckets.end(time));
             }
         }

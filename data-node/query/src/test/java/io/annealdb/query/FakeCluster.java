@@ -3,6 +3,7 @@ package io.annealdb.query;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TimeRange;
+import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.ShardCatalog;
@@ -159,10 +160,12 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
                                     for (int i = 0; i < shardsPerGroup; i++) {
                                         made.add(
                                                 new FakeShard(
-                                                        g * shardsPerGroup + i,
-                                                        new TimeRange(
-                                                                g * groupNs, (g + 1) * groupNs),
-                                                        runLength));
+                                                                g * shardsPerGroup + i,
+                                                                new TimeRange(
+                                                                        g * groupNs,
+                                                                        (g + 1) * groupNs),
+                                                                runLength)
+                                                        .in(new HashSlot(i, shardsPerGroup)));
                                     }
                                     return made;
                                 });

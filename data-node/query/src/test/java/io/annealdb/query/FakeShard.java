@@ -24,6 +24,7 @@ import io.annealdb.points.TimeRange;
 import io.annealdb.points.codec.PredicateCodec;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
@@ -56,6 +57,7 @@ final class FakeShard implements ShardSource, ShardContent {
     private final int runLength;
     private final SortedMap<SeriesKey, NavigableMap<Long, Map<String, FieldValue>>> points =
             new TreeMap<>();
+    private HashSlot slot = HashSlot.ALL;
     private int opened;
     private int closed;
     private int scans;
@@ -78,6 +80,16 @@ final class FakeShard implements ShardSource, ShardContent {
         this.times = times;
         this.id = id;
         this.runLength = runLength;
+    }
+
+    FakeShard in(HashSlot ofGroup) {
+        slot = ofGroup;
+        return this;
+    }
+
+    @Override
+    public HashSlot slot() {
+        return slot;
     }
 
     void put(SeriesKey series, long time, Map<String, FieldValue> fields) {

@@ -17,6 +17,11 @@ public interface ShardSource extends SeriesSource, AutoCloseable {
     /** The times that the shard may hold: those of its group. */
     TimeRange times();
 
+    /** The series that the shard may hold. */
+    default HashSlot slot() {
+        return HashSlot.ALL;
+    }
+
     /** Whether all times that the shard may hold lie in a range, its ends included. */
     default boolean isWithin(long minTime, long maxTime) {
         return minTime <= times().start() && times().end() - 1 <= maxTime;

@@ -12,7 +12,6 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Source;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.partial.DistinctTexts;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * SHOW … CARDINALITY. What InfluxDB estimates is of all policies, the rest of the default one; of
- * that only series are estimated here, where they are many in several shards.
+ * that only series are estimated here, where they are many and nodes may have the same.
  */
 public final class Cardinalities {
     private final ShardCatalog shards;
@@ -67,7 +66,7 @@ public final class Cardinalities {
                     total(estimate, Iterators.size(reader.measurementsOfSeries(sources)), show);
             case SERIES ->
                     estimate
-                            ? total(true, reader.seriesCount(sources), show)
+                            ? total(true, reader.cardinality(sources).estimate(), show)
                             : series(show, reader);
             case TAG_KEY -> counts(reader.tagKeys(sources), Set::size, show);
             case FIELD_KEY -> counts(reader.fields(sources), Map::size, show);
@@ -75,9 +74,10 @@ public final class Cardinalities {
         };
     }
 
-    /** Counted in the index of a node that has all series; else they are listed. */
+    /** Counted in the indexes of nodes where these can; else series are listed. */
     private Iterator<ResultSeries> series(ShowStatement.Cardinality show, SchemaReader reader) {
-        return reader.seriesCounts(show.sources())
+        return reader.cardinality(show.sources())
+                .byMeasurement(context)
                 .flatMap(this::ifAllKnown)
                 .map(counts -> counts(counts, show))
                 .orElseGet(
@@ -89,7 +89,7 @@ public final class Cardinalities {
         DistinctTexts counts = new DistinctTexts(attempt);
         while (measurements.hasNext()) {
             Map.Entry<String, Long> each = measurements.next();
-            if (each.getValue() == Question.SeriesCounts.UNKNOWN) {
+            if (each.getValue() == SeriesCardinality.UNKNOWN) {
                 attempt.room().close();
                 return Optional.empty();
             }

@@ -4,7 +4,6 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.MetadataCatalog;
 import io.annealdb.query.QueryContext;
@@ -28,7 +27,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -163,58 +161,9 @@ final class SchemaReader implements AutoCloseable {
         return all;
     }
 
-    /** About how many series match. */
-    long seriesCount(List<Source.Measurement> sources) {
-        List<Place> places = places(sources);
-        if (places.size() == 1 && open.areOnOneNode(places.get(0).shards)) {
-            List<Long> counts = new ArrayList<>();
-            count(sources, true, part -> counts.add(part.exact()));
-            counts.removeIf(count -> count == 0);
-            // After a failover several nodes may have counted, and their series may be the same.
-            if (counts.size() <= 1) {
-                return counts.isEmpty() ? 0 : counts.get(0);
-            }
-        }
-        SeriesSketch all = new SeriesSketch();
-        count(sources, false, all::merge);
-        return all.estimate();
-    }
-
-    /**
-     * By measurement: how many series match, as far as one node has them all; else {@link
-     * Question.SeriesCounts#UNKNOWN}. Empty if the shards are read on several.
-     */
-    Optional<Iterator<Map.Entry<String, Long>>> seriesCounts(List<Source.Measurement> sources) {
-        List<Place> places = matching(sources);
-        if (!places.stream().allMatch(place -> open.areOnOneNode(place.shards))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new MeasurementPages<Long>(
-                        context,
-                        // The series of two answers may be the same.
-                        range ->
-                                new MeasurementPage<>(
-                                        range,
-                                        count -> 1,
-                                        (one, other) -> Question.SeriesCounts.UNKNOWN),
-                        page -> {
-                            for (Place place : places) {
-                                open.askMerged(
-                                        place.shards,
-                                        new Question.SeriesCounts(place.series, page.range()),
-                                        page::addAll);
-                            }
-                        }));
-    }
-
-    private void count(
-            List<Source.Measurement> sources, boolean alone, Consumer<SeriesSketch> each) {
-        forEachPlace(
-                sources,
-                UnaryOperator.identity(),
-                (shards, predicate) ->
-                        open.askMerged(shards, new Question.SeriesCount(predicate, alone), each));
+    /** Of the series that match. */
+    SeriesCardinality cardinality(List<Source.Measurement> sources) {
+        return new SeriesCardinality(open, matching(sources));
     }
 
     /** By measurement: the tags of series that match. */

@@ -16,6 +16,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.Prefetch;
@@ -102,11 +103,14 @@ final class ClusterShards {
             for (ShardGroupInfo group : policy.groups()) {
                 boolean overlaps =
                         group.range().start() <= maxTime && minTime < group.range().end();
-                for (ShardInfo shard : overlaps ? group.shards() : List.<ShardInfo>of()) {
+                int count = overlaps ? group.shards().size() : 0;
+                for (int index = 0; index < count; index++) {
+                    ShardInfo shard = group.shards().get(index);
                     BooleanSupplier expired =
                             () -> hasExpired(database, policy.name(), group, shard);
                     if (readings.mode() == ReadMode.CLUSTER) {
-                        sources.add(anyOwner(group.range(), shard).emptyOnce(expired));
+                        HashSlot slot = new HashSlot(index, count);
+                        sources.add(anyOwner(group.range(), shard).in(slot).emptyOnce(expired));
                     } else if (shard.owner(self).isPresent()) {
                         sources.add(ownCopy(group.range(), shard).emptyOnce(expired));
                     }

@@ -13,6 +13,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryException;
+import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.storage.DamagedException;
@@ -60,6 +61,7 @@ final class FailoverShardSource implements ShardSource {
     private List<NodeId> owners;
     private Predicate<NodeId> hasDebt = owner -> false;
     private BooleanSupplier hasExpired = () -> false;
+    private HashSlot slot = HashSlot.ALL;
 
     /** Null before the first choice, and when nobody is left. */
     private NodeId current;
@@ -114,6 +116,12 @@ final class FailoverShardSource implements ShardSource {
         return this;
     }
 
+    /** Before the first read: its place in its group. */
+    FailoverShardSource in(HashSlot ofGroup) {
+        slot = ofGroup;
+        return this;
+    }
+
     /** This node's own copy, whatever its health. */
     static FailoverShardSource ownAsItIs(
             ShardId shard,
@@ -159,6 +167,11 @@ final class FailoverShardSource implements ShardSource {
     @Override
     public TimeRange times() {
         return times;
+    }
+
+    @Override
+    public HashSlot slot() {
+        return slot;
     }
 
     /** Whole from one owner: what one that fails has held is given back. */

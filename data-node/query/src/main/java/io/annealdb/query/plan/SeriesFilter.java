@@ -54,6 +54,42 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
     }
 
     /**
+     * As {@link #of}, for rows that are tested afterwards: tags are equal only where a series has
+     * both. So a text in the wrong quotes, as in {@code host = "a"}, has no series read.
+     */
+    public static SeriesFilter ofSelect(Expr condition, Predicate<String> isField) {
+        SeriesFilter filter = of(condition, isField);
+        return filter.exact ? filter : of(requiringComparedTags(condition, isField), isField);
+    }
+
+    private static Expr requiringComparedTags(Expr condition, Predicate<String> isField) {
+        if (!(unwrapped(condition) instanceof Expr.Binary binary)) {
+            return condition;
+        }
+        if (binary.operator().logical()) {
+            return new Expr.Binary(
+                    binary.operator(),
+                    requiringComparedTags(binary.left(), isField),
+                    requiringComparedTags(binary.right(), isField));
+        }
+        boolean ofTwoTags =
+                binary.operator() == Operator.EQ
+                        && isTag(binary.left(), isField)
+                        && isTag(binary.right(), isField);
+        return ofTwoTags
+                ? Exprs.and(binary, Exprs.and(present(binary.left()), present(binary.right())))
+                : binary;
+    }
+
+    private static boolean isTag(Expr operand, Predicate<String> isField) {
+        return unwrapped(operand) instanceof Expr.VarRef ref && !isField(ref, isField);
+    }
+
+    private static Expr present(Expr tag) {
+        return new Expr.Binary(Operator.NEQ, tag, new Expr.StringLiteral(""));
+    }
+
+    /**
      * A chain of one operator becomes one list, whose names a node looks up together, and once for
      * all its shards.
      *

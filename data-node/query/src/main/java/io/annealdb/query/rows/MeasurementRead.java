@@ -72,7 +72,7 @@ public final class MeasurementRead {
             PointBudget budget) {
         this.found = found;
         this.names = Set.of(found.name());
-        this.filter = SeriesFilter.of(select.condition(), fieldsOfStatement::containsKey);
+        this.filter = SeriesFilter.ofSelect(select.condition(), fieldsOfStatement::containsKey);
         this.fieldsOfStatement = fieldsOfStatement;
         this.ranges = FieldRanges.of(select.condition(), fieldsOfStatement);
         this.select = select;

@@ -2,6 +2,7 @@ package io.annealdb.query.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesPredicate.All;
 import io.annealdb.points.SeriesPredicate.Any;
@@ -51,6 +52,26 @@ class SeriesFilterTest {
     private static Any hosts(String... names) {
         return new Any(
                 Stream.of(names).<SeriesPredicate>map(name -> new TagIs("host", name)).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+        host = "a"                 | m,host=a      | false
+        host = "a" OR (host) = "b" | m,host=a      | false
+        host = "a" OR v > 1        | m,host=a      | true
+        host != "a"                | m,host=a      | true
+        host = dc                  | m,dc=a,host=a | true
+        host = _name               | m,host=m      | true
+        host = v                   | m             | true
+        """)
+    void aSelectReadsNoSeriesThatMissesOneOfTwoEqualTags(String text, String key, boolean read) {
+        SeriesFilter filter = SeriesFilter.ofSelect(condition(text), "v"::equals);
+        assertThat(filter.series().matches(SeriesKey.ofCanonical(key))).isEqualTo(read);
+        assertThat(filter.exact()).isFalse();
     }
 
     @Test

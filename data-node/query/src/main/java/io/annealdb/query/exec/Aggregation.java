@@ -122,13 +122,13 @@ public record Aggregation(
     }
 
     /**
-     * Whether it needs no more of a series than its measurement and the tags of its group, and its
-     * results, but for the last digits of floats, are the same in any order of series.
+     * Whether it needs no more of a series than its measurement and the tags of its group and its
+     * condition, and its results, but for the last digits of floats, are the same in any order of
+     * series.
      */
-    boolean readsOnlyGroupTags() {
+    boolean readsOnlyNamedTags() {
         return beside.isEmpty()
                 && subquery.isEmpty()
-                && !filter.readsTags()
                 && hasOnly(call -> isSent(call) || isExtremes(call) && call.per().isEmpty());
     }
 

@@ -71,9 +71,12 @@ public record RowFilter(
         return columns.stream().anyMatch(column -> column.name().equals(field));
     }
 
-    /** Whether its condition names anything but fields. */
-    boolean readsTags() {
-        return condition != null && !fields.containsAll(Exprs.references(condition));
+    /** The names in its condition that are not fields. */
+    List<String> tags() {
+        return Exprs.references(condition).stream()
+                .filter(ref -> !fields.contains(ref))
+                .map(Expr.VarRef::name)
+                .toList();
     }
 
     /** Whether another node can be given it. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** Computes {@link Question.Totals} from one copy, in parts that several threads share. */
 final class TotalsScan {
@@ -43,7 +44,7 @@ final class TotalsScan {
                         ? Math.min(means.threads(), VALUE_PARTS_MAX)
                         : PARTS_A_THREAD * means.threads();
         List<ShardContent.Part> scanned =
-                what.readsOnlyGroupTags()
+                what.readsOnlyNamedTags()
                         ? copy.partsByTags(localScan(copy), grouping(), partsMax)
                         : copy.parts(localScan(copy), partsMax);
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
@@ -62,7 +63,11 @@ final class TotalsScan {
 
     private ShardContent.Grouping grouping() {
         double groups = SHARED_BUCKETS_MAX / Math.max(1, what.buckets());
-        return new ShardContent.Grouping(what.tags(), (int) Math.max(FEW_GROUPS, groups));
+        List<String> tags =
+                Stream.concat(what.tags().stream(), what.filter().tags().stream())
+                        .distinct()
+                        .toList();
+        return new ShardContent.Grouping(tags, (int) Math.max(FEW_GROUPS, groups));
     }
 
     /** The rows that a shard of this node has to read. */

@@ -75,6 +75,24 @@ class RemoteAggregatesTest {
         assertThat(ask(2, statement)).isEqualTo(answer);
     }
 
+    /** So many series are read without their keys; postings give the tags that are named. */
+    @Test
+    void aConditionOnTagsOrFieldsHoldsAmongManySeries() throws Exception {
+        String[] lines = new String[10_000];
+        for (int i = 0; i < lines.length; i++) {
+            lines[i] = "n,dc=%d,pod=%d,rack=%d v=%di %d".formatted(i % 2, i, i % 5, i, T0);
+        }
+        cluster.write(1, Consistency.ALL, lines);
+        cluster.awaitCaughtUp();
+        String where = " FROM n WHERE rack = '3' OR v < 10";
+
+        assertThat(ask(1, "SELECT count(v)" + where + " GROUP BY dc"))
+                .containsSubsequence("\"0\"", ",1004]", "\"1\"", ",1004]");
+        assertThat(ask(1, "SELECT max(v)" + where + " GROUP BY rack SLIMIT 4"))
+                .containsSubsequence(",5]", ",6]", ",7]", ",9998]");
+        assertThat(ask(1, "SELECT count(v) FROM n WHERE dc = rack")).contains(",2000]");
+    }
+
     @Test
     void theRowsStayWhereTheyAre() throws Exception {
         cluster.awaitCaughtUp();

@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -487,10 +488,12 @@ final class FakeShard implements ShardSource, ShardContent {
                     public void read(RowSink sink) {
                         List<SeriesColumns> runs = Lists.newArrayList(scan(scan));
                         Set<SeriesKey> taken = offerEdges(runs, scan.ascending(), sink);
+                        Set<SeriesKey> begun = new HashSet<>();
                         Iterators.filter(runs.iterator(), run -> !taken.contains(run.series()))
                                 .forEachRemaining(
                                         run -> {
-                                            SeriesSummary summary = summary(run);
+                                            SeriesSummary summary =
+                                                    summary(run, begun.add(run.series()));
                                             if (summary == null || !sink.takes(summary)) {
                                                 sink.take(run);
                                             }
@@ -522,7 +525,7 @@ final class FakeShard implements ShardSource, ShardContent {
     }
 
     /** Null where a column has values in some rows alone: no block is like that. */
-    private static SeriesSummary summary(SeriesColumns run) {
+    private static SeriesSummary summary(SeriesColumns run, boolean earliest) {
         int[] fields =
                 IntStream.range(0, run.columns().length)
                         .filter(field -> run.columns()[field].type() != null)
@@ -543,7 +546,8 @@ final class FakeShard implements ShardSource, ShardContent {
                 Math.max(first, last),
                 run.size(),
                 fields,
-                columns);
+                columns,
+                earliest);
     }
 
     private static SeriesSummary.Column summary(Column column, boolean ascending) {

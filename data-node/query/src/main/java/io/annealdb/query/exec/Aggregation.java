@@ -115,10 +115,10 @@ public record Aggregation(
     /**
      * Whether floats are added one by one instead of by the stored sums of blocks. That gives
      * InfluxDB's last digits on every replica, wherever its blocks end; for more series than one it
-     * would cost too much.
+     * would cost too much, but under a condition, where most blocks are decoded anyway.
      */
     boolean addsRowByRow(boolean oneSeries) {
-        return oneSeries && roundsByOrder();
+        return (oneSeries || filtersRows()) && roundsByOrder();
     }
 
     /**
@@ -151,11 +151,11 @@ public record Aggregation(
     }
 
     /**
-     * Whether blocks may be taken by their statistics. That rounds a sum of floats differently,
-     * which is not worth it beside a call that needs most rows anyway.
+     * Whether blocks of which all rows count may be taken by their statistics. That rounds a sum of
+     * floats differently, which is not worth it beside a call that needs most rows anyway.
      */
     boolean takesSummaries() {
-        return !filtersRows()
+        return subquery.isEmpty()
                 && hasOneLookback()
                 && (portable()
                         || hasOnly(

@@ -35,7 +35,7 @@ final class ColumnComparison {
         return BitSet.valueOf(words);
     }
 
-    private static boolean areComparable(FieldType left, Operator operator, FieldType right) {
+    static boolean areComparable(FieldType left, Operator operator, FieldType right) {
         return left != null
                 && right != null
                 && (left.numeric() && right.numeric()

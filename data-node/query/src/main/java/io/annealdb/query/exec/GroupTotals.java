@@ -134,6 +134,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         rows = stored;
     }
 
+    /** All its rows count: a condition is the caller's to test. */
     @Override
     public boolean takes(SeriesSummary run) {
         if (!takesSummaries) {

@@ -4,6 +4,7 @@ import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
@@ -74,7 +75,7 @@ final class RowCondition {
                 && (isTag(right)
                         || right instanceof Expr.StringLiteral
                         || right instanceof Expr.Regex)) {
-            return tagHolds(tag((Expr.VarRef) left), operator, right) ? among : none;
+            return tagHolds(run.series(), (Expr.VarRef) left, operator, right) ? among : none;
         }
         if (right instanceof Expr.Regex regex) {
             return ColumnComparison.matching(
@@ -105,14 +106,15 @@ final class RowCondition {
     }
 
     /** Two tags that are both missing are not equal. */
-    private boolean tagHolds(String tag, Operator operator, Expr other) {
+    static boolean tagHolds(SeriesKey series, Expr.VarRef name, Operator operator, Expr other) {
+        String tag = tag(series, name);
         if (other instanceof Expr.Regex regex) {
             return regex.compiled().find(tag) == (operator == Operator.MATCHES);
         }
         boolean same =
                 other instanceof Expr.StringLiteral text
                         ? tag.equals(text.value())
-                        : !tag.isEmpty() && tag.equals(tag((Expr.VarRef) other));
+                        : !tag.isEmpty() && tag.equals(tag(series, (Expr.VarRef) other));
         return operator == (same ? Operator.EQ : Operator.NEQ);
     }
 
@@ -122,7 +124,7 @@ final class RowCondition {
         if (expr instanceof Expr.VarRef ref) {
             int index = indexOf.applyAsInt(ref);
             return index < 0
-                    ? ColumnArithmetic.repeated(tag(ref), run.size())
+                    ? ColumnArithmetic.repeated(tag(run.series(), ref), run.size())
                     : run.columns()[index];
         }
         if (expr instanceof Expr.Call call) {
@@ -175,9 +177,9 @@ final class RowCondition {
         return expr instanceof Expr.VarRef ref && indexOf.applyAsInt(ref) < 0;
     }
 
-    private String tag(Expr.VarRef ref) {
+    private static String tag(SeriesKey series, Expr.VarRef ref) {
         return ref.name().equals("_name") && ref.cast() != DataType.TAG
-                ? run.series().measurement()
-                : run.series().tag(ref.name());
+                ? series.measurement()
+                : series.tag(ref.name());
     }
 }

@@ -49,7 +49,8 @@ final class SeriesResults implements RowSink {
     SeriesResults(SeriesCalls what, Holding holding, Consumer<SeriesColumns> results) {
         this.what = what;
         this.aggregation = what.aggregation().orElse(null);
-        this.takesSummaries = aggregation != null && aggregation.takesSummaries();
+        this.takesSummaries =
+                aggregation != null && !aggregation.filtersRows() && aggregation.takesSummaries();
         this.reader = what.reader();
         this.cutter = new RunCutter(what.times(), true);
         this.holding = holding;

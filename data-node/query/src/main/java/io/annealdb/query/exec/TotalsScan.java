@@ -1,9 +1,6 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.RowSink;
-import io.annealdb.points.SeriesColumns;
-import io.annealdb.points.SeriesKey;
-import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
@@ -92,51 +89,11 @@ final class TotalsScan {
         if (what.innerCalls().filter(calls -> !calls.filter().hasCondition()).isPresent()) {
             return question.ofResults(part::read, holding);
         }
-        if (what.filtersRows()) {
+        if (what.filtersRows() && !BlockCondition.appliesTo(what)) {
             return question.of(part.rows(), thinning, holding);
         }
         GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
-        part.read(
-                new RowSink() {
-                    @Override
-                    public boolean takes(SeriesSummary summary) {
-                        // A stored sum was added from 0, oldest row first.
-                        boolean sameDigits = totals.isEmpty() && what.times().ascending();
-                        return (sameDigits || !rowByRow) && totals.takes(summary);
-                    }
-
-                    @Override
-                    public boolean mayTake(long minTime, long maxTime) {
-                        return totals.mayTake(minTime, maxTime);
-                    }
-
-                    @Override
-                    public void take(SeriesColumns rows) {
-                        holding.accept(0);
-                        totals.take(rows);
-                    }
-
-                    @Override
-                    public Order order() {
-                        return what.order();
-                    }
-
-                    @Override
-                    public Edge edge() {
-                        return totals.edge();
-                    }
-
-                    @Override
-                    public boolean hasNearerRows(SeriesKey series, long time) {
-                        return totals.hasNearerRows(series, time);
-                    }
-
-                    @Override
-                    public boolean takesEdge(SeriesColumns row) {
-                        holding.accept(0);
-                        return totals.takesEdge(row);
-                    }
-                });
+        part.read(new TotalsSink(totals, what, rowByRow, holding));
         return totals;
     }
 }

@@ -91,6 +91,7 @@ class SummariesTest {
                 run.times()[last],
                 run.size(),
                 new int[] {0},
-                new SeriesSummary.Column[] {column});
+                new SeriesSummary.Column[] {column},
+                false);
     }
 }

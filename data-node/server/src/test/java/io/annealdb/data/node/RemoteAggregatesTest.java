@@ -93,6 +93,27 @@ class RemoteAggregatesTest {
         assertThat(ask(1, "SELECT count(v) FROM n WHERE dc = rack")).contains(",2000]");
     }
 
+    /** The range cuts the first block, whose last row is merged together with the next block. */
+    @Test
+    void theFloatsOfOneSeriesAreAddedInOrderOfTime() throws Exception {
+        cluster.write(
+                1,
+                Consistency.ALL,
+                "n v=5,w=0 " + T0,
+                "n v=1e16,w=0 " + (T0 + 1),
+                "n v=1 " + (T0 + 2),
+                "n v=1 " + (T0 + 3));
+        for (int node = 1; node <= 2; node++) {
+            cluster.copies(node).get(0).flush();
+        }
+        cluster.awaitCaughtUp();
+
+        for (String condition : List.of("", " AND v > 0")) {
+            assertThat(ask(1, "SELECT sum(v) FROM n WHERE time > " + T0 + condition))
+                    .contains(",10000000000000000]");
+        }
+    }
+
     @Test
     void theRowsStayWhereTheyAre() throws Exception {
         cluster.awaitCaughtUp();

@@ -19,6 +19,7 @@ public final class Tallies implements RowSink {
     private final boolean ascending;
 
     private final Map<SeriesKey, Map<Integer, Tally>> fields = new TreeMap<>();
+    private final Map<SeriesKey, Long> earliest = new TreeMap<>();
 
     public Tallies(boolean summariesToo, Edge edge) {
         this(summariesToo, edge, Order.ROWS, true);
@@ -70,6 +71,9 @@ public final class Tallies implements RowSink {
 
     @Override
     public boolean takes(SeriesSummary run) {
+        if (run.earliest()) {
+            earliest.put(run.series(), run.minTime());
+        }
         for (int i = 0; summariesToo && i < run.columns().length; i++) {
             SeriesSummary.Column column = run.columns()[i];
             add(
@@ -171,7 +175,12 @@ public final class Tallies implements RowSink {
                 && before.lastTime < tally.firstTime != ascending) {
             throw new AssertionError(tally + " comes after " + before);
         }
-        fields.computeIfAbsent(series, key -> new TreeMap<>()).merge(field, tally, Tally::plus);
+        Tally after =
+                fields.computeIfAbsent(series, key -> new TreeMap<>())
+                        .merge(field, tally, Tally::plus);
+        if (after.firstTime < earliest.getOrDefault(series, Long.MIN_VALUE)) {
+            throw new AssertionError(after + " is before the earliest block of " + series);
+        }
     }
 
     Map<SeriesKey, Map<Integer, Tally>> all() {

@@ -142,7 +142,7 @@ final class ScanLanes {
      * What a run comes to, field by field; null if that is not known, or some lane needs a cast or
      * has two fields.
      */
-    SeriesSummary summary(SeriesKey series, Run run) {
+    SeriesSummary summary(SeriesKey series, Run run, boolean earliest) {
         SeriesSummary.Column[] byPlace = run.summary();
         if (byPlace == null) {
             return null;
@@ -155,7 +155,8 @@ final class ScanLanes {
                 return null;
             }
         }
-        return new SeriesSummary(series, run.minTime(), run.maxTime(), run.rows(), fields, byPlace);
+        return new SeriesSummary(
+                series, run.minTime(), run.maxTime(), run.rows(), fields, byPlace, earliest);
     }
 
     /**

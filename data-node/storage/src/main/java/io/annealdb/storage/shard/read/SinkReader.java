@@ -32,6 +32,7 @@ final class SinkReader {
     private final SeriesReader reader;
     private final BlockEdges edges; // null if no edge is wanted
     private final Supplier<OutdoneSeries> outdone;
+    private long earliestTime; // of the runs of the series that is being read
 
     SinkReader(Snapshot snapshot, Candidates series, ShardView.Scan scan, RowSink sink) {
         this.snapshot = snapshot;
@@ -68,14 +69,14 @@ final class SinkReader {
 
     private boolean takesOnlyBlock(Candidate series, ScanLanes lanes) {
         Run only = reader.only(lanes.lanes, series.key(), series.id(), wanted);
-        return only != null && takesSummary(series, lanes, only);
+        return only != null && takesSummary(series, lanes, only, true);
     }
 
-    private boolean takesSummary(Candidate series, ScanLanes lanes, Run run) {
+    private boolean takesSummary(Candidate series, ScanLanes lanes, Run run, boolean earliest) {
         if (!sink.mayTake(run.minTime(), run.maxTime())) {
             return false;
         }
-        SeriesSummary summary = lanes.summary(series.key(), run);
+        SeriesSummary summary = lanes.summary(series.key(), run, earliest);
         return summary != null && sink.takes(summary);
     }
 
@@ -100,6 +101,7 @@ final class SinkReader {
         List<Delete> deletes =
                 snapshot.deletesFor(series.key(), series.id(), wanted.from(), wanted.to());
         List<Run> runs = reader.runs(lanes.lanes, series.id(), wanted);
+        earliestTime = earliestTime(runs);
         boolean wholeRows = order == RowSink.Order.ROWS || lanes.casts();
         if (edge != RowSink.Edge.NONE) {
             boolean first = edge == RowSink.Edge.FIRST;
@@ -140,12 +142,22 @@ final class SinkReader {
                 runs,
                 deletes,
                 wanted,
-                run -> summaries && takesSummary(series, lanes, run));
+                run ->
+                        summaries
+                                && takesSummary(series, lanes, run, run.minTime() == earliestTime));
         Collections.fill(runs, null); // or all that is decoded of them would stay on the heap
         SeriesColumns rows = lanes.next(series.key(), reader, wanted.ascending(), rowsMax);
         while (rows != null) {
             sink.take(rows);
             rows = lanes.next(series.key(), reader, wanted.ascending(), rowsMax);
         }
+    }
+
+    private static long earliestTime(List<Run> runs) {
+        long earliest = Long.MAX_VALUE;
+        for (int i = 0; i < runs.size(); i++) {
+            earliest = Math.min(earliest, runs.get(i).minTime());
+        }
+        return earliest;
     }
 }

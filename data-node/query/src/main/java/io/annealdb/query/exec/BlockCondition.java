@@ -1,0 +1,169 @@
+package io.annealdb.query.exec;
+
+import com.google.common.collect.Iterables;
+import io.annealdb.points.Each;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.RowSink;
+import io.annealdb.points.SeriesSummary;
+import io.annealdb.query.ast.Expr;
+import io.annealdb.query.ast.Operator;
+import io.annealdb.query.plan.Arithmetic;
+import io.annealdb.query.plan.SeriesFilter;
+import java.util.List;
+
+/**
+ * Decides by the least and greatest values of a block whether all of its rows count for an
+ * aggregation, or none. It agrees with {@link RowCondition} wherever it decides.
+ */
+final class BlockCondition {
+    /** Which rows of a block count. */
+    enum Rows {
+        ALL,
+        NONE,
+        UNKNOWN
+    }
+
+    /**
+     * The least and greatest value of an operand, as bits.
+     *
+     * @param type null if no row has a value
+     */
+    private record Bounds(FieldType type, long min, long max) {
+        static final Bounds MISSING = new Bounds(null, 0, 0);
+
+        static Bounds of(FieldType type, long constant) {
+            return new Bounds(type, constant, constant);
+        }
+    }
+
+    private final RowFilter filter;
+
+    /** For each field that the condition reads, its offset among those of the scan. */
+    private final int[] offsets;
+
+    /** For each field of the scan, whether a call reads it. */
+    private final boolean[] aggregated;
+
+    /**
+     * @param what one that it {@link #appliesTo}
+     */
+    BlockCondition(Aggregation what) {
+        ColumnReader reader = what.reader();
+        List<String> scanned = reader.scanned();
+        this.filter = what.filter();
+        this.offsets = Each.toInts(filter.columns(), column -> scanned.indexOf(column.name()));
+        this.aggregated = new boolean[scanned.size()];
+        int wanted = reader.wanted().size() - offsets.length;
+        for (int field = 0; field < aggregated.length; field++) {
+            aggregated[field] = reader.madeOf(field)[0] < wanted;
+        }
+    }
+
+    /** Statistics say nothing of strings; {@code first()} and {@code last()} stop at a row. */
+    static boolean appliesTo(Aggregation what) {
+        return what.subquery().isEmpty()
+                && what.edge() == RowSink.Edge.NONE
+                && Iterables.any(
+                        what.filter().columns(), column -> column.type() != FieldType.STRING);
+    }
+
+    Rows rowsOf(SeriesSummary block) {
+        for (int field : block.fields()) {
+            if (aggregated[field]) {
+                return meeting(filter.condition(), block);
+            }
+        }
+        return Rows.NONE;
+    }
+
+    private Rows meeting(Expr condition, SeriesSummary block) {
+        if (!(SeriesFilter.unwrapped(condition) instanceof Expr.Binary binary)) {
+            return Rows.UNKNOWN;
+        }
+        if (!binary.operator().logical()) {
+            return binary.operator().comparison() ? comparing(binary, block) : Rows.UNKNOWN;
+        }
+        Rows deciding = binary.operator() == Operator.AND ? Rows.NONE : Rows.ALL;
+        Rows left = meeting(binary.left(), block);
+        if (left == deciding) {
+            return left;
+        }
+        Rows right = meeting(binary.right(), block);
+        return right == deciding || right == left ? right : Rows.UNKNOWN;
+    }
+
+    private Rows comparing(Expr.Binary comparison, SeriesSummary block) {
+        Expr left = SeriesFilter.unwrapped(comparison.left());
+        Expr right = SeriesFilter.unwrapped(comparison.right());
+        Operator operator = comparison.operator();
+        if (left instanceof Expr.VarRef tag
+                && !filter.fields().contains(tag)
+                && (right instanceof Expr.StringLiteral || right instanceof Expr.Regex)) {
+            return RowCondition.tagHolds(block.series(), tag, operator, right)
+                    ? Rows.ALL
+                    : Rows.NONE;
+        }
+        Bounds one = bounds(left, block);
+        Bounds other = bounds(right, block);
+        return one == null || other == null ? Rows.UNKNOWN : comparing(one, operator, other);
+    }
+
+    private static Rows comparing(Bounds left, Operator operator, Bounds right) {
+        if (!ColumnComparison.areComparable(left.type, operator, right.type)) {
+            return Rows.NONE;
+        }
+        if (left.type == FieldType.STRING) {
+            return Rows.UNKNOWN;
+        }
+        int lowest = order(left.type, left.min, right.type, right.max);
+        int highest = order(left.type, left.max, right.type, right.min);
+        boolean holds = Arithmetic.holds(operator, lowest);
+        for (int order = lowest + 1; order <= highest; order++) {
+            if (Arithmetic.holds(operator, order) != holds) {
+                return Rows.UNKNOWN;
+            }
+        }
+        return holds ? Rows.ALL : Rows.NONE;
+    }
+
+    /** -1, 0 or 1; the two zeros of floats are equal. */
+    private static int order(FieldType leftType, long left, FieldType rightType, long right) {
+        if (leftType != FieldType.FLOAT && rightType != FieldType.FLOAT) {
+            return Long.signum(Long.compare(left, right));
+        }
+        double one = leftType == FieldType.FLOAT ? Double.longBitsToDouble(left) : left;
+        double other = rightType == FieldType.FLOAT ? Double.longBitsToDouble(right) : right;
+        return one < other ? -1 : one > other ? 1 : 0;
+    }
+
+    /** Null if they are not known. */
+    private Bounds bounds(Expr operand, SeriesSummary block) {
+        if (operand instanceof Expr.VarRef ref) {
+            int index = filter.fields().indexOf(ref);
+            return index < 0 ? null : bounds(filter.columns().get(index), offsets[index], block);
+        }
+        if (operand instanceof Expr.IntegerLiteral literal) {
+            return Bounds.of(FieldType.INTEGER, literal.value());
+        }
+        if (operand instanceof Expr.NumberLiteral literal && !Double.isNaN(literal.value())) {
+            return Bounds.of(FieldType.FLOAT, Double.doubleToRawLongBits(literal.value()));
+        }
+        if (operand instanceof Expr.BooleanLiteral literal) {
+            return Bounds.of(FieldType.BOOLEAN, literal.value() ? 1 : 0);
+        }
+        return operand instanceof Expr.StringLiteral ? Bounds.of(FieldType.STRING, 0) : null;
+    }
+
+    private static Bounds bounds(ColumnReader.Wanted wanted, int offset, SeriesSummary block) {
+        for (int at = 0; at < block.fields().length; at++) {
+            if (block.fields()[at] == offset) {
+                SeriesSummary.Column column = block.columns()[at];
+                boolean cast = !wanted.asStored() && column.type() != wanted.type();
+                return cast || column.type() == FieldType.UNSIGNED
+                        ? null
+                        : new Bounds(column.type(), column.min(), column.max());
+            }
+        }
+        return Bounds.MISSING;
+    }
+}

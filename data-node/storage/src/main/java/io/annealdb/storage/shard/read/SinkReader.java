@@ -62,14 +62,18 @@ final class SinkReader {
     void read(Candidate series, ScanLanes lanes) {
         reader.step();
         places.find(series.id());
-        if (!lanes.isEmpty() && !takesOnlyBlock(series, lanes) && !takesEdge(series, lanes)) {
-            readRuns(series, lanes);
+        if (lanes.isEmpty()) {
+            return;
         }
-    }
-
-    private boolean takesOnlyBlock(Candidate series, ScanLanes lanes) {
         Run only = reader.only(lanes.lanes, series.key(), series.id(), wanted);
-        return only != null && takesSummary(series, lanes, only, true);
+        if (only != null && takesSummary(series, lanes, only, true) || takesEdge(series, lanes)) {
+            return;
+        }
+        if (only == null) {
+            readRuns(series, lanes);
+        } else {
+            merge(series, lanes, Lists.newArrayList(only), List.of(), false);
+        }
     }
 
     private boolean takesSummary(Candidate series, ScanLanes lanes, Run run, boolean earliest) {

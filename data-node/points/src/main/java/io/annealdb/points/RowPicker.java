@@ -1,5 +1,8 @@
 package io.annealdb.points;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /** Picks the rows of a scan that meet a statement's condition. Any thread may use it. */
 public interface RowPicker {
     /**
@@ -12,6 +15,14 @@ public interface RowPicker {
     /** False if it picks the same rows whatever values they have in a field. */
     default boolean tests(String field) {
         return true;
+    }
+
+    /**
+     * Matches blocks of which it picks no row, by their statistics; empty if these are not worth
+     * reading.
+     */
+    default Optional<Predicate<SeriesSummary>> unneededBlocks() {
+        return Optional.empty();
     }
 
     /** How many of the rows that were picked count to the limit of their series. */

@@ -10,6 +10,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Stamp;
 import io.annealdb.storage.testing.Fixture;
 import io.annealdb.storage.testing.TestOptions;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,6 +123,38 @@ class FilteredScanTest {
                     .containsAll(first)
                     .hasSizeLessThan(25);
         }
+    }
+
+    @Test
+    void blocksThatAPickerDoesNotNeedAreNotDecoded() throws IOException {
+        long wanted = 123_457;
+        AtomicLong decoded = new AtomicLong();
+        RowPicker one =
+                new RowPicker() {
+                    @Override
+                    public SeriesColumns pick(SeriesColumns run) {
+                        decoded.addAndGet(run.size());
+                        int row = Longs.indexOf(run.times(), wanted);
+                        return run.rows(new int[] {row}, row < 0 ? 0 : 1);
+                    }
+
+                    @Override
+                    public Optional<Predicate<SeriesSummary>> unneededBlocks() {
+                        return Optional.of(
+                                block ->
+                                        wanted < block.columns()[0].min()
+                                                || block.columns()[0].max() < wanted);
+                    }
+
+                    @Override
+                    public byte[] encode() {
+                        return new byte[0];
+                    }
+                };
+
+        assertThat(times(new ShardView.Filter(one, 10, Optional.empty()), true))
+                .containsExactly(wanted);
+        assertThat(decoded).hasValueLessThan(ROWS / 2);
     }
 
     @Test

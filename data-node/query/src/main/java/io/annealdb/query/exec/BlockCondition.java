@@ -1,19 +1,20 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.RowSink;
+import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.plan.Arithmetic;
 import io.annealdb.query.plan.SeriesFilter;
-import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Decides by the least and greatest values of a block whether all of its rows count for an
- * aggregation, or none. It agrees with {@link RowCondition} wherever it decides.
+ * Decides by the least and greatest values of a block whether all of its rows count for a {@link
+ * RowFilter}, or none. It agrees with {@link RowCondition} wherever it decides.
  */
 final class BlockCondition {
     /** Which rows of a block count. */
@@ -41,35 +42,43 @@ final class BlockCondition {
     /** For each field that the condition reads, its offset among those of the scan. */
     private final int[] offsets;
 
-    /** For each field of the scan, whether a call reads it. */
-    private final boolean[] aggregated;
+    /** For each field of the scan, whether a row needs no other value to count. */
+    private final boolean[] wanted;
 
     /**
-     * @param what one that it {@link #appliesTo}
+     * @param reader gives the columns that are wanted, then those of the filter, out of stored ones
      */
-    BlockCondition(Aggregation what) {
-        ColumnReader reader = what.reader();
-        List<String> scanned = reader.scanned();
-        this.filter = what.filter();
-        this.offsets = Each.toInts(filter.columns(), column -> scanned.indexOf(column.name()));
-        this.aggregated = new boolean[scanned.size()];
-        int wanted = reader.wanted().size() - offsets.length;
-        for (int field = 0; field < aggregated.length; field++) {
-            aggregated[field] = reader.madeOf(field)[0] < wanted;
+    BlockCondition(RowFilter filter, ColumnReader reader) {
+        int first = reader.wanted().size() - filter.columns().size();
+        this.filter = filter;
+        this.offsets =
+                IntStream.range(first, reader.wanted().size()).map(reader::offsetOf).toArray();
+        this.wanted = new boolean[reader.scanned().size()];
+        for (int column = 0; column < first; column++) {
+            if (reader.offsetOf(column) >= 0) {
+                wanted[reader.offsetOf(column)] = true;
+            }
         }
     }
 
-    /** Statistics say nothing of strings; {@code first()} and {@code last()} stop at a row. */
-    static boolean appliesTo(Aggregation what) {
-        return what.subquery().isEmpty()
-                && what.edge() == RowSink.Edge.NONE
-                && Iterables.any(
-                        what.filter().columns(), column -> column.type() != FieldType.STRING);
+    /** Whether statistics are worth reading: they say nothing of strings. */
+    static boolean appliesTo(RowFilter filter) {
+        return Iterables.any(filter.columns(), column -> column.type() != FieldType.STRING);
+    }
+
+    /** As {@link RowPicker#unneededBlocks}; the parameters are those of the constructor. */
+    static Optional<Predicate<SeriesSummary>> unneededBlocks(
+            RowFilter filter, ColumnReader reader) {
+        if (!appliesTo(filter)) {
+            return Optional.empty();
+        }
+        BlockCondition condition = new BlockCondition(filter, reader);
+        return Optional.of(block -> condition.rowsOf(block) == Rows.NONE);
     }
 
     Rows rowsOf(SeriesSummary block) {
         for (int field : block.fields()) {
-            if (aggregated[field]) {
+            if (wanted[field]) {
                 return meeting(filter.condition(), block);
             }
         }
@@ -154,11 +163,11 @@ final class BlockCondition {
         return operand instanceof Expr.StringLiteral ? Bounds.of(FieldType.STRING, 0) : null;
     }
 
-    private static Bounds bounds(ColumnReader.Wanted wanted, int offset, SeriesSummary block) {
+    private static Bounds bounds(ColumnReader.Wanted read, int offset, SeriesSummary block) {
         for (int at = 0; at < block.fields().length; at++) {
             if (block.fields()[at] == offset) {
                 SeriesSummary.Column column = block.columns()[at];
-                boolean cast = !wanted.asStored() && column.type() != wanted.type();
+                boolean cast = !read.asStored() && column.type() != read.type();
                 return cast || column.type() == FieldType.UNSIGNED
                         ? null
                         : new Bounds(column.type(), column.min(), column.max());

@@ -98,6 +98,11 @@ public final class ColumnReader {
         this(wanted, column -> true);
     }
 
+    /** Of a column that is wanted, among the fields of the scan; -1 if it is not scanned. */
+    int offsetOf(int column) {
+        return places[column];
+    }
+
     /** The columns wanted that are made of a field of the scan, ascending; not to be changed. */
     int[] madeOf(int field) {
         if (madeOf == null) {

@@ -3,10 +3,12 @@ package io.annealdb.query.exec;
 import com.google.common.collect.Iterators;
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.plan.ColumnRef;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Ends the scan of a series for {@code first()} or {@code last()} under a condition on fields. The
@@ -16,15 +18,25 @@ import java.util.Optional;
 final class EdgeFilter implements RowPicker {
     private final Aggregation what;
     private final ColumnReader reader;
+    private final Optional<Predicate<SeriesSummary>> unneededBlocks;
 
     EdgeFilter(Aggregation what) {
         this.what = what;
         this.reader = what.reader();
+        this.unneededBlocks =
+                what.subquery().isEmpty()
+                        ? BlockCondition.unneededBlocks(what.filter(), reader)
+                        : Optional.empty();
     }
 
     @Override
     public SeriesColumns pick(SeriesColumns run) {
         return what.filter().counted(reader.read(run), false, run);
+    }
+
+    @Override
+    public Optional<Predicate<SeriesSummary>> unneededBlocks() {
+        return unneededBlocks;
     }
 
     @Override

@@ -2,10 +2,13 @@ package io.annealdb.query.exec;
 
 import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A {@link RowFilter} as a shard applies it to a scan. It picks exactly the rows that the statement
@@ -14,6 +17,7 @@ import java.util.List;
 public final class ScanFilter implements RowPicker {
     private final ColumnReader reader;
     private final RowFilter filter;
+    private final Optional<Predicate<SeriesSummary>> unneededBlocks;
 
     /**
      * @param reader gives the columns that are wanted, then those of the filter
@@ -22,11 +26,17 @@ public final class ScanFilter implements RowPicker {
     public ScanFilter(ColumnReader reader, RowFilter filter) {
         this.reader = reader;
         this.filter = filter;
+        this.unneededBlocks = BlockCondition.unneededBlocks(filter, reader);
     }
 
     @Override
     public SeriesColumns pick(SeriesColumns run) {
         return filter.counted(reader.read(run), false, run);
+    }
+
+    @Override
+    public Optional<Predicate<SeriesSummary>> unneededBlocks() {
+        return unneededBlocks;
     }
 
     @Override

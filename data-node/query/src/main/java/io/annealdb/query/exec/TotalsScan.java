@@ -89,7 +89,7 @@ final class TotalsScan {
         if (what.innerCalls().filter(calls -> !calls.filter().hasCondition()).isPresent()) {
             return question.ofResults(part::read, holding);
         }
-        if (what.filtersRows() && !BlockCondition.appliesTo(what)) {
+        if (!TotalsSink.serves(what)) {
             return question.of(part.rows(), thinning, holding);
         }
         GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);

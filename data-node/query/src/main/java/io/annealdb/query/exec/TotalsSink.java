@@ -15,7 +15,7 @@ final class TotalsSink implements RowSink {
     private BlockCondition condition; // null until a block is offered, and without a condition
 
     /**
-     * @param what without a condition, or one that {@link BlockCondition#appliesTo}
+     * @param what one that it {@link #serves}
      * @param rowByRow as {@link Aggregation#addsRowByRow}
      */
     TotalsSink(GroupTotals totals, Aggregation what, boolean rowByRow, Holding holding) {
@@ -25,12 +25,21 @@ final class TotalsSink implements RowSink {
         this.holding = holding;
     }
 
+    /** Under a condition {@code first()} and {@code last()} need a scan that stops at a row. */
+    static boolean serves(Aggregation what) {
+        return !what.filtersRows()
+                || what.subquery().isEmpty()
+                        && what.edge() == Edge.NONE
+                        && BlockCondition.appliesTo(what.filter());
+    }
+
     @Override
     public boolean takes(SeriesSummary block) {
         if (!what.filtersRows()) {
             return takesWhole(block);
         }
-        condition = condition == null ? new BlockCondition(what) : condition;
+        condition =
+                condition == null ? new BlockCondition(what.filter(), what.reader()) : condition;
         return switch (condition.rowsOf(block)) {
             case ALL -> totals.mayTake(block.minTime(), block.maxTime()) && takesWhole(block);
             case NONE -> true;

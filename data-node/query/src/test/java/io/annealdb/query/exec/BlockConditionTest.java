@@ -71,7 +71,7 @@ class BlockConditionTest {
                         .map(name -> name.equals("i") ? integers(3, 5) : Column.MISSING)
                         .toArray(Column[]::new);
 
-        assertThat(new BlockCondition(what).rowsOf(summary(columns))).isEqualTo(expected);
+        assertThat(rowsOf(what, columns)).isEqualTo(expected);
     }
 
     @Test
@@ -81,13 +81,13 @@ class BlockConditionTest {
             String condition = condition(2);
             boolean mixed = round % 2 == 0;
             Aggregation what = countOfI(condition, mixed ? Set.of("j") : Set.of());
-            if (!BlockCondition.appliesTo(what)) {
+            if (!BlockCondition.appliesTo(what.filter())) {
                 continue;
             }
             for (int block = 0; block < 10; block++) {
                 Column[] columns = what.fields().stream().map(this::column).toArray(Column[]::new);
                 SeriesColumns rows = new SeriesColumns(SERIES, new long[] {1, 2}, columns);
-                Rows decided = new BlockCondition(what).rowsOf(summary(columns));
+                Rows decided = rowsOf(what, columns);
                 decisions.merge(decided, 1, Integer::sum);
                 if (decided != Rows.UNKNOWN) {
                     assertThat(what.filter().counted(what.reader().read(rows), false).size())
@@ -99,6 +99,10 @@ class BlockConditionTest {
         assertThat(decisions)
                 .hasSize(3)
                 .allSatisfy((rows, count) -> assertThat(count).isGreaterThan(1_000));
+    }
+
+    private static Rows rowsOf(Aggregation what, Column[] block) {
+        return new BlockCondition(what.filter(), what.reader()).rowsOf(summary(block));
     }
 
     private static Aggregation countOfI(String condition, Set<String> mixed) {

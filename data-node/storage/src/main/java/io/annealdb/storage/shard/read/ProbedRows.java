@@ -80,7 +80,12 @@ final class ProbedRows {
 
     private void read(SeriesReader.Wanted wanted) {
         lanes.skipCounted(reader);
-        reader.start(lanes.lanes, series.key(), series.id(), wanted, lanes.ranges.leavingOut());
+        reader.start(
+                lanes.lanes,
+                series.key(),
+                series.id(),
+                wanted,
+                lanes.leavingOut(series.key(), picker));
         reading = true;
     }
 

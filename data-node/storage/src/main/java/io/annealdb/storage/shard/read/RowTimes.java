@@ -41,7 +41,12 @@ final class RowTimes {
             lanes = ofSeries;
             reader.skipValues(lanes.typesOf(field -> !isTested(field)));
         }
-        reader.start(lanes.lanes, series.key(), series.id(), wanted, lanes.ranges.leavingOut());
+        reader.start(
+                lanes.lanes,
+                series.key(),
+                series.id(),
+                wanted,
+                lanes.leavingOut(series.key(), picker));
     }
 
     private boolean isTested(String field) {

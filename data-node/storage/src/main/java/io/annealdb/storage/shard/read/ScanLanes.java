@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import com.google.common.primitives.Ints;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.RowPicker;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
@@ -9,6 +10,7 @@ import io.annealdb.points.Shape;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
+import io.annealdb.storage.merge.SeriesMerge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -157,6 +159,23 @@ final class ScanLanes {
         }
         return new SeriesSummary(
                 series, run.minTime(), run.maxTime(), run.rows(), fields, byPlace, earliest);
+    }
+
+    /**
+     * Passes over the runs of a series of which no row is wanted.
+     *
+     * @param picker null without a filter
+     */
+    SeriesMerge.Shortcut leavingOut(SeriesKey series, RowPicker picker) {
+        Predicate<SeriesSummary> unneeded =
+                picker == null || casts ? null : picker.unneededBlocks().orElse(null);
+        if (unneeded == null) {
+            return ranges.leavingOut();
+        }
+        return run -> {
+            SeriesSummary block = summary(series, run, false);
+            return block != null && unneeded.test(block);
+        };
     }
 
     /**

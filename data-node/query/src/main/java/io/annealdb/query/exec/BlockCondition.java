@@ -8,9 +8,9 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.plan.Arithmetic;
 import io.annealdb.query.plan.SeriesFilter;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Decides by the least and greatest values of a block whether all of its rows count for a {@link
@@ -51,8 +51,8 @@ final class BlockCondition {
     BlockCondition(RowFilter filter, ColumnReader reader) {
         int first = reader.wanted().size() - filter.columns().size();
         this.filter = filter;
-        this.offsets =
-                IntStream.range(first, reader.wanted().size()).map(reader::offsetOf).toArray();
+        this.offsets = new int[filter.columns().size()];
+        Arrays.setAll(offsets, column -> reader.offsetOf(first + column));
         this.wanted = new boolean[reader.scanned().size()];
         for (int column = 0; column < first; column++) {
             if (reader.offsetOf(column) >= 0) {
@@ -61,9 +61,20 @@ final class BlockCondition {
         }
     }
 
-    /** Whether statistics are worth reading: they say nothing of strings. */
+    /** Whether statistics are worth reading: they say nothing of strings and of computed values. */
     static boolean appliesTo(RowFilter filter) {
-        return Iterables.any(filter.columns(), column -> column.type() != FieldType.STRING);
+        return Iterables.any(filter.columns(), column -> column.type() != FieldType.STRING)
+                && comparesStoredValues(filter.condition());
+    }
+
+    private static boolean comparesStoredValues(Expr condition) {
+        if (!(SeriesFilter.unwrapped(condition) instanceof Expr.Binary binary)) {
+            return false;
+        }
+        return binary.operator().logical()
+                ? comparesStoredValues(binary.right()) || comparesStoredValues(binary.left())
+                : !RowCondition.isComputed(SeriesFilter.unwrapped(binary.left()))
+                        && !RowCondition.isComputed(SeriesFilter.unwrapped(binary.right()));
     }
 
     /** As {@link RowPicker#unneededBlocks}; the parameters are those of the constructor. */

@@ -88,7 +88,7 @@ final class RowCondition {
         return ColumnComparison.of(values(left), operator, values(right), among);
     }
 
-    private static boolean isComputed(Expr operand) {
+    static boolean isComputed(Expr operand) {
         return operand instanceof Expr.Call || operand instanceof Expr.Binary;
     }
 

@@ -66,12 +66,15 @@ final class LaneRanges {
 
     /** Passes over runs of which no row is wanted. */
     SeriesMerge.Shortcut leavingOut() {
-        return isEmpty() ? SeriesMerge.Shortcut.NONE : this::miss;
+        return isEmpty() ? SeriesMerge.Shortcut.NONE : run -> miss(run, run.summary());
     }
 
-    /** Whether no row of a run is wanted, as its statistics tell without reading it. */
-    private boolean miss(Run run) {
-        SeriesSummary.Column[] byPlace = run.summary();
+    /**
+     * Whether no row of a run is wanted, as its statistics tell without reading it.
+     *
+     * @param byPlace {@link Run#summary}
+     */
+    boolean miss(Run run, SeriesSummary.Column[] byPlace) {
         if (byPlace == null) {
             return false;
         }

@@ -145,7 +145,11 @@ final class ScanLanes {
      * has two fields.
      */
     SeriesSummary summary(SeriesKey series, Run run, boolean earliest) {
-        SeriesSummary.Column[] byPlace = run.summary();
+        return summary(series, run, run.summary(), earliest);
+    }
+
+    private SeriesSummary summary(
+            SeriesKey series, Run run, SeriesSummary.Column[] byPlace, boolean earliest) {
         if (byPlace == null) {
             return null;
         }
@@ -168,12 +172,16 @@ final class ScanLanes {
      */
     SeriesMerge.Shortcut leavingOut(SeriesKey series, RowPicker picker) {
         Predicate<SeriesSummary> unneeded =
-                picker == null || casts ? null : picker.unneededBlocks().orElse(null);
+                picker == null ? null : picker.unneededBlocks().orElse(null);
         if (unneeded == null) {
             return ranges.leavingOut();
         }
         return run -> {
-            SeriesSummary block = summary(series, run, false);
+            SeriesSummary.Column[] byPlace = run.summary();
+            if (ranges.miss(run, byPlace)) {
+                return true; // the cheaper test
+            }
+            SeriesSummary block = summary(series, run, byPlace, false);
             return block != null && unneeded.test(block);
         };
     }

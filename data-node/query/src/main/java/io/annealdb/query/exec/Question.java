@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /**
  * What a shard can be asked for, beside its rows. Whatever stands between a statement and the copy
@@ -499,31 +498,8 @@ public sealed interface Question<A> {
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
         public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
-            return of(rows, ThinningChoice.ofSentRows(this).steps(holding), holding);
-        }
-
-        GroupTotals of(
-                Iterator<SeriesColumns> rows, List<QuantileThinning> thinning, Holding holding) {
-            if (what.innerCalls().isPresent()) {
-                return ofResults(sink -> rows.forEachRemaining(sink::take), holding);
-            }
-            GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
-            while (rows.hasNext()) {
-                holding.accept(0);
-                totals.take(rows.next());
-            }
-            return totals;
-        }
-
-        /** The answer where a subquery has calls, by the stored rows that some reading gives. */
-        GroupTotals ofResults(Consumer<RowSink> reading, Holding holding) {
-            GroupTotals totals = new GroupTotals(what, holding);
-            SeriesResults results =
-                    new SeriesResults(what.innerCalls().orElseThrow(), holding, totals::take);
-            reading.accept(results);
-            results.end();
-            totals.setRows(results.storedRows());
-            return totals;
+            return new TotalsScan(this, holding)
+                    .of(rows, ThinningChoice.ofSentRows(this).steps(holding));
         }
 
         @Override

@@ -1,13 +1,16 @@
 package io.annealdb.query.exec;
 
 import io.annealdb.points.RowSink;
+import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Computes {@link Question.Totals} from one copy, in parts that several threads share. */
@@ -87,13 +90,37 @@ final class TotalsScan {
     private GroupTotals total(
             ShardContent.Part part, boolean rowByRow, List<QuantileThinning> thinning) {
         if (what.innerCalls().filter(calls -> !calls.filter().hasCondition()).isPresent()) {
-            return question.ofResults(part::read, holding);
+            return ofResults(part::read);
         }
         if (!TotalsSink.serves(what)) {
-            return question.of(part.rows(), thinning, holding);
+            return of(part.rows(), thinning);
         }
         GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
         part.read(new TotalsSink(totals, what, rowByRow, holding));
+        return totals;
+    }
+
+    /** By rows alone, without the statistics of blocks. */
+    GroupTotals of(Iterator<SeriesColumns> rows, List<QuantileThinning> thinning) {
+        if (what.innerCalls().isPresent()) {
+            return ofResults(sink -> rows.forEachRemaining(sink::take));
+        }
+        GroupTotals totals = new GroupTotals(what, holding).thinnedBy(thinning);
+        while (rows.hasNext()) {
+            holding.accept(0);
+            totals.take(rows.next());
+        }
+        return totals;
+    }
+
+    /** Where a subquery has calls: by the stored rows that some reading gives. */
+    private GroupTotals ofResults(Consumer<RowSink> reading) {
+        GroupTotals totals = new GroupTotals(what, holding);
+        SeriesResults results =
+                new SeriesResults(what.innerCalls().orElseThrow(), holding, totals::take);
+        reading.accept(results);
+        results.end();
+        totals.setRows(results.storedRows());
         return totals;
     }
 }

@@ -114,8 +114,8 @@ public record Aggregation(
 
     /**
      * Whether floats are added one by one instead of by the stored sums of blocks. That gives
-     * InfluxDB's last digits on every replica, wherever its blocks end; for more series than one it
-     * would cost too much, but under a condition, where most blocks are decoded anyway.
+     * InfluxDB's last digits on every replica, wherever its blocks end; for more series than one
+     * that is worth its cost only under a condition, which has many blocks decoded in any case.
      */
     boolean addsRowByRow(boolean oneSeries) {
         return (oneSeries || filtersRows()) && roundsByOrder();

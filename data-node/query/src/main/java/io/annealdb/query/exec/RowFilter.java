@@ -10,6 +10,7 @@ import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,12 +72,18 @@ public record RowFilter(
         return columns.stream().anyMatch(column -> column.name().equals(field));
     }
 
-    /** The names in its condition that are not fields. */
-    List<String> tags() {
-        return Exprs.references(condition).stream()
-                .filter(ref -> !fields.contains(ref))
-                .map(Expr.VarRef::name)
-                .toList();
+    /** Some tags, and after them the others that its condition names. */
+    List<String> withItsTags(List<String> tags) {
+        if (condition == null) {
+            return tags;
+        }
+        Set<String> all = new LinkedHashSet<>(tags);
+        for (Expr.VarRef ref : Exprs.references(condition)) {
+            if (!fields.contains(ref)) {
+                all.add(ref.name());
+            }
+        }
+        return List.copyOf(all);
     }
 
     /** Whether another node can be given it. */

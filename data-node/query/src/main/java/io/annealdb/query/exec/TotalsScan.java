@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Computes {@link Question.Totals} from one copy, in parts that several threads share. */
 final class TotalsScan {
@@ -63,11 +62,8 @@ final class TotalsScan {
 
     private ShardContent.Grouping grouping() {
         double groups = SHARED_BUCKETS_MAX / Math.max(1, what.buckets());
-        List<String> tags =
-                Stream.concat(what.tags().stream(), what.filter().tags().stream())
-                        .distinct()
-                        .toList();
-        return new ShardContent.Grouping(tags, (int) Math.max(FEW_GROUPS, groups));
+        return new ShardContent.Grouping(
+                what.filter().withItsTags(what.tags()), (int) Math.max(FEW_GROUPS, groups));
     }
 
     /** The rows that a shard of this node has to read. */

@@ -5,6 +5,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.OpenScan;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.time.Duration;
@@ -66,6 +67,11 @@ final class MeasuredShard implements ShardSource {
     @Override
     public TimeRange times() {
         return shard.times();
+    }
+
+    @Override
+    public HashSlot slot() {
+        return shard.slot();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.annealdb.storage.merge.ColumnArrays;
 import io.annealdb.storage.merge.EdgeRuns;
 import io.annealdb.storage.merge.IndependentRuns;
 import io.annealdb.storage.merge.Run;
+import io.annealdb.storage.merge.SeriesMerge.Shortcut;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Collections;
 import java.util.Iterator;
@@ -32,7 +33,6 @@ final class SinkReader {
     private final SeriesReader reader;
     private final BlockEdges edges; // null if no edge is wanted
     private final Supplier<OutdoneSeries> outdone;
-    private long earliestTime; // of the runs of the series that is being read
 
     SinkReader(Snapshot snapshot, Candidates series, ShardView.Scan scan, RowSink sink) {
         this.snapshot = snapshot;
@@ -72,7 +72,7 @@ final class SinkReader {
         if (only == null) {
             readRuns(series, lanes);
         } else {
-            merge(series, lanes, Lists.newArrayList(only), List.of(), false);
+            merge(series, lanes, Lists.newArrayList(only), List.of(), Shortcut.NONE);
         }
     }
 
@@ -105,7 +105,8 @@ final class SinkReader {
         List<Delete> deletes =
                 snapshot.deletesFor(series.key(), series.id(), wanted.from(), wanted.to());
         List<Run> runs = reader.runs(lanes.lanes, series.id(), wanted);
-        earliestTime = earliestTime(runs);
+        long earliest = earliestTime(runs);
+        Shortcut summaries = run -> takesSummary(series, lanes, run, run.minTime() == earliest);
         boolean wholeRows = order == RowSink.Order.ROWS || lanes.casts();
         if (edge != RowSink.Edge.NONE) {
             boolean first = edge == RowSink.Edge.FIRST;
@@ -123,14 +124,15 @@ final class SinkReader {
             }
         }
         if (wholeRows || runs.size() < 2) {
-            merge(series, lanes, runs, deletes, true);
+            merge(series, lanes, runs, deletes, summaries);
             return;
         }
         boolean inOrder = order == RowSink.Order.FIELDS;
         List<IndependentRuns.Part> parts = IndependentRuns.split(runs, lanes.lanes.length, inOrder);
         for (IndependentRuns.Part part : wanted.ascending() ? parts : Lists.reverse(parts)) {
             // Statistics would round a sum of floats otherwise than merged rows do.
-            merge(series, lanes, part.runs(), deletes, !(inOrder && part.overlapsOthers()));
+            boolean needsRows = inOrder && part.overlapsOthers();
+            merge(series, lanes, part.runs(), deletes, needsRows ? Shortcut.NONE : summaries);
         }
     }
 
@@ -139,16 +141,9 @@ final class SinkReader {
             ScanLanes lanes,
             List<Run> runs,
             List<Delete> deletes,
-            boolean summaries) {
+            Shortcut summaries) {
         lanes.skipCounted(reader);
-        reader.start(
-                lanes.lanes,
-                runs,
-                deletes,
-                wanted,
-                run ->
-                        summaries
-                                && takesSummary(series, lanes, run, run.minTime() == earliestTime));
+        reader.start(lanes.lanes, runs, deletes, wanted, summaries);
         Collections.fill(runs, null); // or all that is decoded of them would stay on the heap
         SeriesColumns rows = lanes.next(series.key(), reader, wanted.ascending(), rowsMax);
         while (rows != null) {

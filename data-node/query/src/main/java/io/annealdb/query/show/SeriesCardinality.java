@@ -26,7 +26,7 @@ import java.util.function.Function;
  * counts of several nodes add up where these read different {@linkplain HashSlot hash slots}.
  */
 final class SeriesCardinality {
-    static final long UNKNOWN = Question.SeriesCounts.UNKNOWN;
+    private static final long UNKNOWN = Question.SeriesCounts.UNKNOWN;
 
     private final OpenShards open;
     private final List<Place> places;
@@ -90,7 +90,10 @@ final class SeriesCardinality {
         return all.estimate();
     }
 
-    /** Exact counts, some of which may be {@link #UNKNOWN}; empty if nodes cannot count. */
+    /**
+     * Exact counts, some of which may be {@link Question.SeriesCounts#UNKNOWN}; empty if nodes
+     * cannot count.
+     */
     Optional<Iterator<Map.Entry<String, Long>>> byMeasurement(QueryContext context) {
         if (!isCountable()) {
             return Optional.empty();

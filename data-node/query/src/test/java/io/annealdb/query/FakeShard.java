@@ -47,7 +47,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** A shard in memory. Runs are kept short, so that queries meet their seams. */
 final class FakeShard implements ShardSource, ShardContent {
@@ -493,7 +492,7 @@ final class FakeShard implements ShardSource, ShardContent {
                                 .forEachRemaining(
                                         run -> {
                                             SeriesSummary summary =
-                                                    summary(run, begun.add(run.series()));
+                                                    FakeStatistics.of(run, begun.add(run.series()));
                                             if (summary == null || !sink.takes(summary)) {
                                                 sink.take(run);
                                             }
@@ -522,57 +521,6 @@ final class FakeShard implements ShardSource, ShardContent {
                                 (earlier, later) -> comesFirst ? earlier : later));
         edges.values().removeIf(row -> !sink.takesEdge(row));
         return edges.keySet();
-    }
-
-    /** Null where a column has values in some rows alone: no block is like that. */
-    private static SeriesSummary summary(SeriesColumns run, boolean earliest) {
-        int[] fields =
-                IntStream.range(0, run.columns().length)
-                        .filter(field -> run.columns()[field].type() != null)
-                        .toArray();
-        SeriesSummary.Column[] columns = new SeriesSummary.Column[fields.length];
-        long first = run.times()[0];
-        long last = run.times()[run.size() - 1];
-        for (int i = 0; i < columns.length; i++) {
-            Column column = run.columns()[fields[i]];
-            if (column.present() != null) {
-                return null;
-            }
-            columns[i] = summary(column, first <= last);
-        }
-        return new SeriesSummary(
-                run.series(),
-                Math.min(first, last),
-                Math.max(first, last),
-                run.size(),
-                fields,
-                columns,
-                earliest);
-    }
-
-    private static SeriesSummary.Column summary(Column column, boolean ascending) {
-        long[] bits = column.bits();
-        boolean floats = column.type() == FieldType.FLOAT;
-        double[] values =
-                Arrays.stream(bits)
-                        .mapToDouble(each -> floats ? Double.longBitsToDouble(each) : each)
-                        .toArray();
-        double sum = Arrays.stream(values).sum();
-        double min = Arrays.stream(values).min().orElseThrow();
-        double max = Arrays.stream(values).max().orElseThrow();
-        long first = bits[ascending ? 0 : bits.length - 1];
-        long last = bits[ascending ? bits.length - 1 : 0];
-        return new SeriesSummary.Column(
-                column.type(),
-                bits(floats, min),
-                bits(floats, max),
-                bits(floats, sum),
-                first,
-                last);
-    }
-
-    private static long bits(boolean floats, double value) {
-        return floats ? Double.doubleToRawLongBits(value) : (long) value;
     }
 
     private static SeriesColumns columns(

@@ -8,7 +8,7 @@ package io.annealdb.points;
  * @param fields those that have values here, by their offsets among the fields that were asked for;
  *     every row has a value in each of them
  * @param columns one for each of these
- * @param earliest whether the scan has no earlier row of the series; a sink may be offered a
+ * @param earliest true only if the scan has no earlier row of the series; a sink may be offered a
  *     summary before it is given earlier rows
  */
 public record SeriesSummary(

@@ -72,6 +72,15 @@ public final class ByteReader {
         return value;
     }
 
+    /** Fills a part of an array, as {@link #readLong} would. */
+    public void readLongs(long[] into, int from, int count) {
+        need(Math.multiplyExact(Long.BYTES, count));
+        for (int index = 0; index < count; index++) {
+            into[from + index] = (long) LONGS.get(bytes, at + Long.BYTES * index);
+        }
+        at += Long.BYTES * count;
+    }
+
     public long readUnsigned() {
         if (at < end && bytes[at] >= 0) {
             return bytes[at++];

@@ -68,6 +68,15 @@ public final class ByteWriter {
         size += 8;
     }
 
+    /** The first of some, each as {@link #writeLong} has it. */
+    public void writeLongs(long[] values, int count) {
+        reserve(Long.BYTES * count);
+        for (int index = 0; index < count; index++) {
+            LONGS.set(bytes, size + Long.BYTES * index, values[index]);
+        }
+        size += Long.BYTES * count;
+    }
+
     public void writeBytes(byte[] source, int from, int to) {
         reserve(to - from);
         System.arraycopy(source, from, bytes, size, to - from);

@@ -48,8 +48,7 @@ final class Bracket implements RankSearch.Sink {
         int size = within;
         for (int at = 0; at < length; at++) {
             long key = keys[at];
-            // Without a branch: which side of a median a key is on cannot be predicted.
-            less += (int) ((key - least ^ (key ^ least) & (key - least ^ key)) >>> Long.SIZE - 1);
+            less += Selection.oneIfLess(key, least);
             if (RankSearch.isWithin(key, least, greatest) && size++ < copied.length) {
                 copied[size - 1] = key;
             }

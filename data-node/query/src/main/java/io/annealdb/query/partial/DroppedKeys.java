@@ -47,18 +47,14 @@ final class DroppedKeys {
         int size = 0;
         for (int range = 0; range < below.length; range++) {
             long least = ranges.least(range);
-            long width = ranges.greatest(range) - least;
+            long greatest = ranges.greatest(range);
             int less = -size; // those of earlier ranges are not dropped
             for (int row = from; row < to; row++) {
-                // Without a branch: which side of a median a key is on cannot be predicted.
                 long key = Values.ordered(floats, bits[row]);
-                long offset = key - least;
-                long isLess = (offset ^ (key ^ least) & (offset ^ key)) >>> Long.SIZE - 1;
-                long isOutside =
-                        (~width & offset | ~(width ^ offset) & width - offset) >>> Long.SIZE - 1;
-                less += (int) isLess;
+                int isLess = Selection.oneIfLess(key, least);
+                less += isLess;
                 kept[size] = bits[row];
-                size += 1 - (int) isOutside;
+                size += 1 - isLess - Selection.oneIfLess(greatest, key);
             }
             below[range] += less;
         }

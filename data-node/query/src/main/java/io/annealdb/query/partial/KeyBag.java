@@ -408,9 +408,7 @@ final class KeyBag implements RankSearch.Source {
             out.writeLong(segment.greatest);
         }
         out.writeUnsigned(listed.size());
-        for (int index = 0; index < listed.size(); index++) {
-            out.writeLong(listed.get(index));
-        }
+        listed.forEachChunk(out::writeLongs);
         long[] pairs = pairs();
         out.writeUnsigned(pairs.length / 2);
         for (int at = 0; at < pairs.length; at += 2) {
@@ -436,9 +434,7 @@ final class KeyBag implements RankSearch.Source {
             bag.addSegment(new Segment(at, length, counted, in.readLong(), in.readLong()), from);
         }
         long inMemory = in.readCount(in.remaining() / Long.BYTES, "values");
-        for (int index = 0; index < inMemory; index++) {
-            bag.listed.add(in.readLong());
-        }
+        bag.listed.read(in, (int) inMemory);
         int different = in.readCount(in.remaining() / Long.BYTES, "counted values");
         long[] pairs = new long[2 * different];
         for (int at = 0; at < pairs.length; at += 2) {

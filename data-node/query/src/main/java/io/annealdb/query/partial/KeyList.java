@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.codec.ByteReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,6 +63,16 @@ final class KeyList {
             }
             inLast += count;
             row += count;
+        }
+    }
+
+    /** Adds so many keys that were written one after the other. */
+    void read(ByteReader in, int keys) {
+        for (int left = keys; left > 0; ) {
+            int count = reserve(left);
+            in.readLongs(last, inLast, count);
+            inLast += count;
+            left -= count;
         }
     }
 

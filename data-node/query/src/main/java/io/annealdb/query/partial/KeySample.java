@@ -215,9 +215,7 @@ final class KeySample implements RankSearch.Sink {
         }
         out.writeUnsigned(level);
         out.writeUnsigned(size);
-        for (int at = 0; at < size; at++) {
-            out.writeLong(keys[at]);
-        }
+        out.writeLongs(keys, size);
     }
 
     /**
@@ -241,9 +239,7 @@ final class KeySample implements RankSearch.Sink {
             throw new MalformedException("a sample of " + sample.size + " among " + count);
         }
         sample.keys = new long[Math.max(1, sample.size)];
-        for (int at = 0; at < sample.size; at++) {
-            sample.keys[at] = in.readLong();
-        }
+        in.readLongs(sample.keys, 0, sample.size);
         return sample;
     }
 

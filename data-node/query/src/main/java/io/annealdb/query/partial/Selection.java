@@ -12,43 +12,55 @@ final class Selection {
      */
     static long select(long[] values, int place) {
         int from = 0;
-        int to = values.length - 1;
+        int to = values.length;
         // Each round halves what is left, or about so; a row of bad pivots costs no more than
         // sorting.
         int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(values.length));
-        while (from < to) {
+        while (to - from > 1) {
             if (rounds-- == 0) {
-                Arrays.sort(values, from, to + 1);
+                Arrays.sort(values, from, to);
                 break;
             }
-            long pivot = middle(values[from], values[from + (to - from) / 2], values[to]);
-            int low = from;
-            int high = to;
-            while (low <= high) {
-                while (values[low] < pivot) {
-                    low++;
-                }
-                while (values[high] > pivot) {
-                    high--;
-                }
-                if (low <= high) {
-                    long moved = values[low];
-                    values[low++] = values[high];
-                    values[high--] = moved;
+            long pivot = pivot(values, from, to);
+            int split = partition(values, from, to, pivot);
+            if (split == from) { // the pivot is the least, and may come many times
+                split = pivot == Long.MAX_VALUE ? to : partition(values, from, to, pivot + 1);
+                if (place < split) {
+                    break;
                 }
             }
-            if (place <= high) {
-                to = high;
-            } else if (place >= low) {
-                from = low;
+            if (place < split) {
+                to = split;
             } else {
-                break;
+                from = split;
             }
         }
         return values[place];
     }
 
-    private static long middle(long a, long b, long c) {
-        return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
+    private static long pivot(long[] values, int from, int to) {
+        int quarter = (to - from) / 4;
+        long first = values[from + quarter];
+        long middle = values[from + (to - from) / 2];
+        long last = values[to - 1 - quarter];
+        return Math.max(Math.min(first, middle), Math.min(Math.max(first, middle), last));
+    }
+
+    /** Moves the values below a bound to the front, and returns where the others begin. */
+    private static int partition(long[] values, int from, int to, long bound) {
+        int split = from;
+        for (int at = from; at < to; at++) {
+            long value = values[at];
+            values[at] = values[split];
+            values[split] = value;
+            split += oneIfLess(value, bound);
+        }
+        return split;
+    }
+
+    /** Without a branch: which side of a pivot a value is on cannot be predicted. */
+    static int oneIfLess(long value, long bound) {
+        long difference = value - bound;
+        return (int) ((difference ^ (value ^ bound) & (difference ^ value)) >>> Long.SIZE - 1);
     }
 }

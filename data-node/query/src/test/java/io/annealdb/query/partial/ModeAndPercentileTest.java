@@ -97,7 +97,11 @@ class ModeAndPercentileTest {
     void everyPlaceIsFoundWhateverTheOrder() {
         for (long seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
+            long[] edges = {Long.MIN_VALUE, -1, 0, Long.MAX_VALUE - 1, Long.MAX_VALUE};
             long[] values = random.longs(1 + random.nextInt(200), 0, 50).toArray();
+            if (random.nextBoolean()) {
+                Arrays.setAll(values, any -> edges[random.nextInt(edges.length)]);
+            }
             if (random.nextBoolean()) {
                 Arrays.sort(values);
             }
@@ -105,6 +109,9 @@ class ModeAndPercentileTest {
             Arrays.sort(sorted);
             int place = random.nextInt(values.length);
             assertThat(Selection.select(values, place)).isEqualTo(sorted[place]);
+            Arrays.sort(values, 0, place);
+            Arrays.sort(values, place + 1, values.length);
+            assertThat(values).as("on both sides of the place").isEqualTo(sorted);
         }
     }
 }

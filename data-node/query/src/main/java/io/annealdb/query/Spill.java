@@ -54,6 +54,11 @@ public final class Spill implements Closeable {
         return bytesInMemory;
     }
 
+    /** What the statement holds, of all kinds. */
+    public long heldBytes() {
+        return held.getAsLong();
+    }
+
     /** Whether anything can be written down. */
     public boolean hasDisk() {
         return folder.path() != null;

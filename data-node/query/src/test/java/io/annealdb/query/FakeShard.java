@@ -399,7 +399,8 @@ final class FakeShard implements ShardSource, ShardContent {
         return pass == QuantilePass.WHOLE
                 ? pass
                 : new QuantilePass(
-                        pass.sampledMin(),
+                        pass.sampled(),
+                        pass.tails(),
                         pass.ranges().map(some -> QuantileRanges.decode(some.encode())),
                         pass.picked(),
                         pass.shardBuckets());

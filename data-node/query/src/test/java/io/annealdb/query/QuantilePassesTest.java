@@ -25,7 +25,8 @@ class QuantilePassesTest {
     private static final int TIMES = 1_000;
     private static final int FIELDS = 12;
     private static final long VALUE_BYTES = (long) HOSTS * TIMES * FIELDS * Long.BYTES;
-    private static final String BY_TIME = " WHERE time >= 0 AND time < 1000 GROUP BY time(500ns)";
+    private static final String RANGE = " WHERE time >= 0 AND time < 1000";
+    private static final String BY_TIME = RANGE + " GROUP BY time(500ns)";
     private static final FakeCluster CLUSTER = cluster();
 
     @TempDir Path folder;
@@ -95,6 +96,60 @@ class QuantilePassesTest {
         assertThat(exactRun(CLUSTER, statement).passes).isOne();
     }
 
+    /** Of 640 or 320 values each, which are too few for a sample. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    percentile(*, 95); time(10ns)
+                    percentile(*, 99), percentile(*, 100), percentile(*, 90), count(i); time(10ns)
+                    percentile(*, 95); time(10ns), z ORDER BY time DESC
+                    """)
+    void ofSmallBucketsOnlyTheGreatestValuesAreSent(String calls, String groups) {
+        Run run = exactRun(CLUSTER, "SELECT " + calls + " FROM m" + RANGE + " GROUP BY " + groups);
+
+        assertThat(run.passes).isOne();
+        assertThat(run.sentBytes).isLessThan(VALUE_BYTES / 2);
+    }
+
+    /** A shard takes the others to be like itself, and has all the greatest values of far more. */
+    @Test
+    void aTailThatIsTooShortIsReadAgain() {
+        FakeCluster cluster = new FakeCluster(TIMES, SHARDS, 250).create("db");
+        Random random = new Random(1);
+        for (int host = 0; host < 16 * HOSTS; host++) {
+            SeriesKey series = SeriesKey.ofCanonical("m,h=h" + host);
+            boolean few = Math.floorMod(series.hashCode(), SHARDS) == 0;
+            for (int time = 0; time < (few && host >= 2 * HOSTS ? 0 : 400); time++) {
+                FieldValue value = new FieldValue.FloatValue((few ? 10 : 0) + random.nextDouble());
+                Map<String, FieldValue> fields = new TreeMap<>();
+                for (int field = 0; field < (few ? FIELDS : 1); field++) {
+                    fields.put("f" + field, value);
+                }
+                cluster.put("db", "autogen", series, time, fields);
+            }
+        }
+        String statement =
+                "SELECT percentile(*, 95) FROM m WHERE time >= 0 AND time < 400 GROUP BY time(4ns)";
+
+        assertThat(exactRun(cluster.large(), statement).passes).isEqualTo(2);
+    }
+
+    /** Lists of 1,024 values in each bucket of each field are more than a peer may hold. */
+    @Test
+    void bucketsThatMemoryHasNoRoomForAreSampledFromTheirFirstValues() {
+        QueryMemory memory = new QueryMemory(1 << 26, 2_800_000, new SpillFolder(folder, 0));
+
+        Run run =
+                exactRun(
+                        cluster().servedIn(memory),
+                        "SELECT median(*) FROM m" + RANGE + " GROUP BY time(100ns)");
+
+        assertThat(run.passes).isEqualTo(2);
+        assertThat(run.sentBytes).isLessThan(VALUE_BYTES / 2);
+    }
+
     @Test
     void aGroupWithASeriesInEachShardIsReadAgain() {
         FakeCluster cluster = new FakeCluster(TIMES, SHARDS, 250).create("db");
@@ -142,6 +197,31 @@ class QuantilePassesTest {
 
         assertThat(run.passes).isLessThan(3);
         assertThat(run.sentBytes).isGreaterThan(VALUE_BYTES / 3);
+    }
+
+    @Test
+    void tailsAreMergedWithAllValuesOfAnEarlierRelease() {
+        FakeCluster cluster = cluster();
+        cluster.ignoreQuantilePassesInOneShard();
+
+        Run run =
+                exactRun(
+                        cluster,
+                        "SELECT percentile(*, 95) FROM m" + RANGE + " GROUP BY time(10ns)");
+
+        assertThat(run.passes).isOne();
+        assertThat(run.sentBytes).isBetween(VALUE_BYTES / 3, VALUE_BYTES * 3 / 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {300_000, 2_500_000, 4_000_000})
+    void tailsInLittleMemoryGiveTheSameAnswer(long share) {
+        String statement = "SELECT percentile(*, 95) FROM m" + RANGE + " GROUP BY time(10ns)";
+
+        assertThat(
+                        LittleMemory.answer(
+                                CLUSTER, statement, QueryLimits.NONE, 2 * share, share, folder))
+                .isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 
     @ParameterizedTest

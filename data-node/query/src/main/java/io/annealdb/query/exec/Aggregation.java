@@ -300,7 +300,7 @@ public record Aggregation(
     }
 
     /** How many its time has, about. */
-    double buckets() {
+    public double buckets() {
         return times.interval() == 0 ? 1 : ((double) lastTime() - firstTime()) / times.interval();
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 /** Where the quantiles of large buckets are expected. Any thread may read it once it is filled. */
 public final class QuantileRanges {
     /** Bounds a request at some hundred KB, and its heap at 2 MB. */
-    private static final int RANGES_MAX = 1 << 14;
+    public static final int RANGES_MAX = 1 << 14;
 
     /** Bounds the same for the keys of groups. */
     private static final int KEY_BYTES_MAX = 256 << 10;

@@ -1,9 +1,11 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.query.partial.LongLists;
 import io.annealdb.query.partial.QuantilePartial;
+import java.util.Optional;
 
 /**
  * Turns long lists of values into samples, once most values of a scan are in such lists and it
@@ -12,6 +14,9 @@ import io.annealdb.query.partial.QuantilePartial;
 final class QuantileSampling implements QuantileThinning {
     /** Lists are looked at after each so many values, or after half as many as there are. */
     private static final int STEP_VALUES = 1 << 18;
+
+    /** The same where their length says nothing, but only what the values are like. */
+    private static final int EARLY_STEP_VALUES = 1 << 15;
 
     /** With fewer rows that count a run, most work is finding the runs. */
     private static final int RUN_ROWS_MIN = 64;
@@ -25,28 +30,48 @@ final class QuantileSampling implements QuantileThinning {
     /** So their lists have to be this long. */
     private static final int FEW_SERIES_LISTED_MIN = 1 << 14;
 
+    /** Counting is faster where each number of a range comes so often. */
+    private static final int REPEATS_MIN = 8;
+
     private final int[] calls;
     private final int listedMin;
     private final double bucketRows;
+    private final Optional<LongLists> early;
     private final Runnable whenBegun;
-    private long nextValues = STEP_VALUES;
+    private final long stepValues;
+    private long nextValues;
     private long readRows;
     private long rows;
     private long runs;
     private long series;
     private SeriesKey last;
     private boolean begun;
-    private boolean hasSpilled; // since then
+    private boolean samplesAll; // also buckets that are new
 
     /**
      * @param listedMin values of a bucket
-     * @param bucketRows as in {@link ThinningChoice}
+     * @param bucketRows of all groups together in one bucket of time, about
+     * @param early present if lists would go to disk before they are long: those that count as long
+     *     from their first values on
      */
-    QuantileSampling(int[] calls, int listedMin, double bucketRows, Runnable whenBegun) {
+    QuantileSampling(
+            int[] calls,
+            int listedMin,
+            double bucketRows,
+            Optional<LongLists> early,
+            Runnable whenBegun) {
         this.calls = calls;
         this.listedMin = listedMin;
         this.bucketRows = bucketRows;
+        this.early = early;
+        this.stepValues = early.isPresent() ? EARLY_STEP_VALUES : STEP_VALUES;
+        this.nextValues = stepValues;
         this.whenBegun = whenBegun;
+    }
+
+    /** Whether a scan has enough values, in long enough runs, for some to be left out. */
+    static boolean isLarge(ScanEstimate size, int calls) {
+        return size.rows() * calls >= STEP_VALUES && size.rows() >= RUN_ROWS_MIN * size.series();
     }
 
     @Override
@@ -61,49 +86,43 @@ final class QuantileSampling implements QuantileThinning {
         rows += run.size();
         series += run.series() == last ? 0 : 1;
         last = run.series();
-        if (hasSpilled) {
-            sampleAtOnce(groups);
-            return;
+        if (!samplesAll && rows * calls.length >= nextValues) {
+            sampleLongLists(groups);
         }
-        if (rows * calls.length < nextValues) {
-            return;
+        for (int at = 0; samplesAll && at < calls.length; at++) {
+            if (groups.shared().grown(calls[at]) instanceof QuantilePartial state) {
+                state.sampleAll(last.hashCode() + rows);
+            }
         }
+    }
+
+    private void sampleLongLists(HeldGroups groups) {
         CallStates states = groups.shared().calls();
-        boolean few = series < (long) GROUP_SERIES_MIN * groups.size();
-        LongLists lists =
-                new LongLists(few ? FEW_SERIES_LISTED_MIN : listedMin, bucketRows / groups.size());
+        LongLists lists = early.orElseGet(() -> longLists(groups.size()));
         if (!begun && isCheapToRepeat() && haveMostValues(lists, states)) {
             begun = true;
+            samplesAll = early.isPresent();
             whenBegun.run();
         }
         for (int at = 0; begun && at < calls.length; at++) {
             if (states.changing(calls[at]) instanceof QuantilePartial state) {
-                state.sample(lists, run.series().hashCode());
+                state.sample(lists, last.hashCode());
             }
         }
         nextValues =
-                rows * calls.length + Math.max(STEP_VALUES, groups.heapBytes() / Long.BYTES / 2);
+                rows * calls.length + Math.max(stepValues, groups.heapBytes() / Long.BYTES / 2);
     }
 
-    @Override
-    public void spilled() {
-        hasSpilled = begun;
+    private LongLists longLists(int groups) {
+        boolean few = series < (long) GROUP_SERIES_MIN * groups;
+        return new LongLists(
+                few ? FEW_SERIES_LISTED_MIN : listedMin, bucketRows / groups / REPEATS_MIN);
     }
 
     /** Between two spills no list would become long. */
-    private void sampleAtOnce(HeldGroups groups) {
-        GroupStates states = groups.shared();
-        RunCutter cutter = groups.cutter();
-        for (int call : calls) {
-            if (states.grown(call) instanceof QuantilePartial state) {
-                for (int span = 0; span < cutter.spans(); span++) {
-                    int cell = states.cells().find(cutter.slots()[span], call);
-                    if (cell != Cells.NONE) {
-                        state.sample(cell, last.hashCode() + rows);
-                    }
-                }
-            }
-        }
+    @Override
+    public void spilled() {
+        samplesAll = begun;
     }
 
     private boolean isCheapToRepeat() {

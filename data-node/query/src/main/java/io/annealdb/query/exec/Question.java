@@ -498,8 +498,7 @@ public sealed interface Question<A> {
 
         /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
         public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
-            return new TotalsScan(this, holding)
-                    .of(rows, ThinningChoice.ofSentRows(this).steps(holding));
+            return new TotalsScan(this, holding).of(rows, ThinningChoice.ofSentRows(this));
         }
 
         @Override

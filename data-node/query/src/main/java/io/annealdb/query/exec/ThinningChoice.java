@@ -1,135 +1,204 @@
 package io.annealdb.query.exec;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
-import io.annealdb.points.NameSource;
-import io.annealdb.points.Page;
 import io.annealdb.points.ScanEstimate;
-import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.Holding;
 import io.annealdb.query.Spill;
+import io.annealdb.query.partial.LongLists;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
-/**
- * What a shard does of all that a {@link QuantilePass} allows.
- *
- * @param picks whether its groups are single series, with enough values to pick from
- * @param bucketRows of all groups together in one bucket of time, about
- */
-record ThinningChoice(Question.Totals question, boolean picks, double bucketRows) {
+/** What a shard does of all that a {@link QuantilePass} allows. */
+final class ThinningChoice {
     /** Among fewer series it may be chance that no two of a group are in this shard. */
     private static final int SERIES_MIN = 16;
 
-    /** Each takes eight bytes while groups are compared. */
-    private static final int SERIES_MAX = 1 << 17;
-
-    /** Of a series; fewer are sent in less time than they are picked from. */
+    /** Of a bucket; fewer are sent in less time than some are left out. */
     private static final int BUCKET_ROWS_MIN = 16;
 
     /** With its share of a bucket, and room to grow. */
     private static final int LISTED_VALUE_BYTES = 12;
 
-    private static final int PAGE_BYTES = 256 << 10;
-    private static final HashFunction HASH = Hashing.farmHashFingerprint64();
+    /** A bucket with a tail takes as much as so many values, beside those. */
+    private static final int TAIL_BUCKET_VALUES = 20;
+
+    /** A longer tail saves less than it takes to find it. */
+    private static final double TAIL_SHARE_MAX = 0.5;
+
+    /** Lists that are sampled before they are long have to become so many times that long. */
+    private static final int EARLY_SAMPLE_FACTOR = 2;
+
+    /** Of all buckets. More do not fit into a processor's cache: a second pass costs less. */
+    private static final int COUNTERS_MAX = 1 << 20;
+
+    /**
+     * @param partsMax each part of the scan may hold as much as all together
+     * @param steps makes those of one part
+     */
+    record Plan(int partsMax, Supplier<List<QuantileThinning>> steps) {
+        private static final Plan NONE = new Plan(List::of);
+
+        Plan(Supplier<List<QuantileThinning>> steps) {
+            this(Integer.MAX_VALUE, steps);
+        }
+    }
+
+    private final Question.Totals question;
+    private final QuantilePass pass;
+    private final int[] calls;
+    private final Holding holding;
+
+    private ThinningChoice(Question.Totals question, Holding holding) {
+        this.question = question;
+        this.pass = question.pass();
+        this.calls = question.what().quantileCalls();
+        this.holding = holding;
+    }
 
     /** On the thread that reads the copy, before its parts are begun. */
-    static ThinningChoice of(Question.Totals question, ShardContent copy, Holding holding) {
-        QuantilePass pass = question.pass();
-        Optional<ScanEstimate> size =
-                pass.sampledMin() > 0 || pass.picked().size() > 0
-                        ? copy.estimate(question.scan(), SERIES_MAX)
-                        : Optional.empty();
-        if (size.isEmpty()) {
-            return new ThinningChoice(question, false, Double.POSITIVE_INFINITY);
-        }
-        double bucketRows = (double) size.get().rows() / Math.max(1, pass.shardBuckets());
-        boolean picks =
-                pass.picked().size() > 0
-                        && size.get().series() >= SERIES_MIN
-                        && bucketRows >= BUCKET_ROWS_MIN * size.get().series()
-                        && hasRoomForASeries(question.what(), size.get(), holding)
-                        && hasOneSeriesAGroup(question, copy);
-        return new ThinningChoice(question, picks, bucketRows);
+    static Plan of(Question.Totals question, ShardContent copy, Holding holding) {
+        return question.pass() == QuantilePass.WHOLE
+                ? Plan.NONE
+                : new ThinningChoice(question, holding).plan(copy);
     }
 
     /** For rows that another node has sent: none of them is to come twice. */
-    static ThinningChoice ofSentRows(Question.Totals question) {
-        return new ThinningChoice(question.in(question.pass().onlyRanges()), false, 0);
+    static List<QuantileThinning> ofSentRows(Question.Totals question) {
+        return question.pass().ranges().stream()
+                .<QuantileThinning>map(
+                        ranges -> new QuantileNarrowing(ranges, question.what().quantileCalls()))
+                .toList();
     }
 
-    /** For one part of the scan. */
-    List<QuantileThinning> steps(Holding holding) {
-        QuantilePass pass = question.pass();
-        if (pass == QuantilePass.WHOLE) {
-            return List.of();
+    private Plan plan(ShardContent copy) {
+        if (pass.ranges().isPresent()) {
+            allowDisk();
         }
-        Runnable thinned =
-                holding instanceof BoundedHolding bounded ? bounded::liftWithDisk : () -> {};
-        if (picks || pass.ranges().isPresent()) {
-            thinned.run();
+        boolean first = pass.sampled().listedMin() > 0;
+        ScanEstimate size =
+                first || pass.picked().size() > 0
+                        ? copy.estimate(question.scan(), GroupCensus.SERIES_MAX).orElse(null)
+                        : null;
+        if (size == null) {
+            return new Plan(() -> steps(false, Double.POSITIVE_INFINITY, Optional.empty()));
         }
-        int[] calls = question.what().quantileCalls();
+        boolean picks = picks(copy, size);
+        if (picks) {
+            allowDisk();
+        }
+        Optional<Plan> special = first && !picks ? ofManyBuckets(copy, size) : Optional.empty();
+        return special.orElse(new Plan(() -> steps(picks, bucketRows(size), Optional.empty())));
+    }
+
+    private List<QuantileThinning> steps(
+            boolean picks, double bucketRows, Optional<LongLists> early) {
         List<QuantileThinning> steps = new ArrayList<>();
         pass.ranges().ifPresent(ranges -> steps.add(new QuantileNarrowing(ranges, calls)));
         if (picks) {
-            steps.add(new QuantilePicking(pass.picked(), calls, seriesBytesMax(holding)));
+            steps.add(new QuantilePicking(pass.picked(), calls, spill().bytesInMemory()));
         }
-        if (pass.sampledMin() > 0) {
-            steps.add(new QuantileSampling(calls, pass.sampledMin(), bucketRows, thinned));
+        int listedMin = pass.sampled().listedMin();
+        if (listedMin > 0) {
+            steps.add(new QuantileSampling(calls, listedMin, bucketRows, early, this::allowDisk));
         }
         return steps;
     }
 
-    private static boolean hasRoomForASeries(Aggregation what, ScanEstimate size, Holding holding) {
-        double values = (double) size.rows() / size.series() * what.quantileCalls().length;
-        return LISTED_VALUE_BYTES * values <= seriesBytesMax(holding);
+    private boolean picks(ShardContent copy, ScanEstimate size) {
+        return pass.picked().size() > 0
+                && size.series() >= SERIES_MIN
+                && bucketRows(size) >= BUCKET_ROWS_MIN * size.series()
+                && size.rows() <= rowsInMemory() * size.series()
+                && GroupCensus.of(question, copy, GroupCensus::hasOneSeriesAGroup).isPresent();
     }
 
-    private static long seriesBytesMax(Holding holding) {
-        Spill spill =
-                holding instanceof BoundedHolding bounded
-                        ? bounded.withheldSpill()
-                        : holding.spill();
-        return spill.bytesInMemory();
-    }
-
-    private static boolean hasOneSeriesAGroup(Question.Totals question, ShardContent copy) {
-        Aggregation what = question.what();
-        NameSource names = copy.namesAround(what.firstTime(), what.lastTime());
-        Function<SeriesKey, GroupKey> groupOf = GroupKey.by(what.tags());
-        long[] hashes = {};
-        SeriesKey after = null;
-        while (hashes.length <= SERIES_MAX) {
-            Page<SeriesKey> page =
-                    names.series(question.series(), new Page.Wanted<>(after, PAGE_BYTES));
-            int size = hashes.length;
-            hashes = Arrays.copyOf(hashes, size + page.names().size());
-            for (SeriesKey series : page.names()) {
-                hashes[size++] = HASH.hashBytes(groupOf.apply(series).bytes()).asLong();
-                after = series;
-            }
-            if (anyTwice(hashes)) {
-                return false;
-            }
-            if (!page.more()) {
-                return true;
-            }
+    /** Tails or early samples; empty if neither pays. */
+    private Optional<Plan> ofManyBuckets(ShardContent copy, ScanEstimate size) {
+        double groupsMax = Math.max(tailGroupsMax(size), sampledGroupsMax(size));
+        if (groupsMax < 1 || !QuantileSampling.isLarge(size, calls.length)) {
+            return Optional.empty();
         }
-        return false;
+        return GroupCensus.of(question, copy, census -> census.groups() <= groupsMax)
+                .filter(census -> census.groups() > 0 && (!hasFewLongLists(size, census)))
+                .flatMap(census -> tails(size, census).or(() -> earlySamples(size, census)));
     }
 
-    private static boolean anyTwice(long[] hashes) {
-        Arrays.sort(hashes);
-        for (int at = 1; at < hashes.length; at++) {
-            if (hashes[at - 1] == hashes[at]) {
-                return true;
-            }
+    /**
+     * Whether they are long before memory is full: then they are counted or sampled as they are.
+     */
+    private boolean hasFewLongLists(ScanEstimate size, GroupCensus census) {
+        double listed = buckets(census) * pass.sampled().listedMin() * TotalsScan.VALUE_PARTS_MAX;
+        return listed <= Math.min(size.rows(), rowsInMemory());
+    }
+
+    private double tailGroupsMax(ScanEstimate size) {
+        double share = pass.tails().keptShare(size.series());
+        boolean possible =
+                share <= TAIL_SHARE_MAX
+                        && share * size.rows() <= QuantileTails.MEMORY_FACTOR * rowsInMemory()
+                        && !Cells.areFew(0, question.what().calls().size()); // all are dense
+        return possible ? bucketRows(size) / BUCKET_ROWS_MIN : 0;
+    }
+
+    private Optional<Plan> tails(ScanEstimate size, GroupCensus census) {
+        double share = pass.tails().keptShare((double) size.series() / census.groups());
+        double heldByPart = share * size.rows() + TAIL_BUCKET_VALUES * buckets(census);
+        int partsMax = (int) (QuantileTails.MEMORY_FACTOR * rowsInMemory() / heldByPart);
+        if (census.groups() > tailGroupsMax(size) || share > TAIL_SHARE_MAX || partsMax < 1) {
+            return Optional.empty();
         }
-        return false;
+        allowDisk();
+        double rows = bucketRows(size) / size.series();
+        return Optional.of(
+                new Plan(
+                        partsMax,
+                        () ->
+                                List.of(
+                                        new QuantileTails(
+                                                pass.tails(), calls, census, rows, spill()))));
+    }
+
+    private double sampledGroupsMax(ScanEstimate size) {
+        double withLongLists = bucketRows(size) / EARLY_SAMPLE_FACTOR / pass.sampled().listedMin();
+        return size.rows() > rowsInMemory()
+                ? Math.min(pass.sampled().groupsMax(), withLongLists)
+                : 0;
+    }
+
+    private Optional<Plan> earlySamples(ScanEstimate size, GroupCensus census) {
+        // Values are listed before they are counted, and these lists must fit too.
+        double counters = Math.min(rowsInMemory() / 2, (double) COUNTERS_MAX / calls.length);
+        Optional<LongLists> lists = Optional.of(new LongLists(1, counters / buckets(census)));
+        return census.groups() <= sampledGroupsMax(size)
+                ? Optional.of(new Plan(() -> steps(false, bucketRows(size), lists)))
+                : Optional.empty();
+    }
+
+    /** Of all groups together in one bucket of time, about. */
+    private double bucketRows(ScanEstimate size) {
+        return (double) size.rows() / Math.max(1, pass.shardBuckets());
+    }
+
+    private double buckets(GroupCensus census) {
+        return (double) census.groups() * Math.max(1, pass.shardBuckets());
+    }
+
+    /** So many can be listed before lists go to disk. */
+    private double rowsInMemory() {
+        return (double) spill().bytesInMemory() / (LISTED_VALUE_BYTES * calls.length);
+    }
+
+    private Spill spill() {
+        return holding instanceof BoundedHolding bounded
+                ? bounded.withheldSpill()
+                : holding.spill();
+    }
+
+    private void allowDisk() {
+        if (holding instanceof BoundedHolding bounded) {
+            bounded.liftWithDisk();
+        }
     }
 }

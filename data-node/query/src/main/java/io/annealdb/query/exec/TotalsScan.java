@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Ints;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
@@ -18,7 +19,7 @@ final class TotalsScan {
     private static final int PARTS_A_THREAD = 4;
 
     /** Where values or points are kept, each part may hold as many as all together. */
-    private static final int VALUE_PARTS_MAX = 4;
+    static final int VALUE_PARTS_MAX = 4;
 
     /** Of all groups together, where each part may hold every group. */
     private static final int SHARED_BUCKETS_MAX = 1 << 16;
@@ -37,10 +38,10 @@ final class TotalsScan {
     }
 
     GroupTotals of(ShardContent copy, Question.Means means) {
-        ThinningChoice thinning = ThinningChoice.of(question, copy, holding);
+        ThinningChoice.Plan thinning = ThinningChoice.of(question, copy, holding);
         int partsMax =
                 what.keepsValues() || what.picksPoints()
-                        ? Math.min(means.threads(), VALUE_PARTS_MAX)
+                        ? Ints.min(means.threads(), VALUE_PARTS_MAX, thinning.partsMax())
                         : PARTS_A_THREAD * means.threads();
         List<ShardContent.Part> scanned =
                 what.readsOnlyNamedTags()
@@ -49,10 +50,10 @@ final class TotalsScan {
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
         List<Callable<GroupTotals>> parts = new ArrayList<>();
         for (ShardContent.Part part : scanned) {
-            parts.add(() -> total(part, rowByRow, thinning.steps(holding)));
+            parts.add(() -> total(part, rowByRow, thinning.steps().get()));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
-        GroupTotals all = new GroupTotals(what, holding);
+        GroupTotals all = new GroupTotals(what, holding).thinnedBy(thinning.steps().get());
         for (GroupTotals some : totals) {
             holding.accept(0);
             all.merge(some);

@@ -13,7 +13,8 @@ import java.util.Optional;
  * <pre>
  *   WHOLE     all are in the bag
  *   SAMPLED   the bag is empty; a {@link KeySample} says where the quantiles lie
- *   NARROWED  the bag has all within some ranges, and any others; {@link DroppedKeys} counts the rest
+ *   NARROWED  the bag has all within some ranges, and any others; {@link DroppedKeys} counts the rest.
+ *             A tail is one range, from a floor on, which each shard chooses by itself
  *   PICKED    the bag is empty; {@link PickedKeys} has the quantiles, and loses them if more comes
  * </pre>
  */
@@ -146,15 +147,37 @@ final class BucketKeys {
     /** Keeps only a sample from here on. */
     void sample(long seed) {
         if (sample == null) {
-            sample = sampleOfBag(seed);
+            sample = newSample(seed);
+            dropped = null;
             bag = new KeyBag(floats);
         }
     }
 
-    private KeySample sampleOfBag(long seed) {
+    private KeySample newSample(long seed) {
         KeySample taken = new KeySample(seed);
-        bag.forEach(taken);
+        addTo(taken);
         return taken;
+    }
+
+    /** Keys that a tail has dropped count as the least there are: ranges only grow by that. */
+    private void addTo(KeySample some) {
+        bag.forEach(some);
+        some.add(Long.MIN_VALUE, dropped == null ? 0 : dropped.count());
+    }
+
+    /**
+     * Takes in the greatest of some values.
+     *
+     * @param bits as a column has them
+     * @param floor a key that none of the others is above
+     */
+    void addTail(long[] bits, int size, long floor, long others) {
+        BucketKeys tail = count() == 0 && isWhole() ? this : new BucketKeys(floats);
+        tail.bag.add(bits, 0, size);
+        tail.dropped = others == 0 ? null : DroppedKeys.upTo(floor, others);
+        if (tail != this) {
+            addAll(tail);
+        }
     }
 
     /** Of the values that come, keeps only those within ranges. */
@@ -176,21 +199,26 @@ final class BucketKeys {
     }
 
     private void merge(BucketKeys others) {
-        if (others.sample != null && dropped != null || others.dropped != null && sample != null) {
+        if (others.sample != null && hasRanges() || others.hasRanges() && sample != null) {
             throw new MalformedException("values of two passes in one bucket");
         }
         if (others.sample != null) {
             sample(others.count());
             sample.addAll(others.sample);
         } else if (sample != null) {
-            others.bag.forEach(sample);
+            others.addTo(sample);
         } else {
             bag.addAll(others.bag);
+            if (others.dropped != null) {
+                narrow(others.dropped.ranges());
+                dropped = dropped.and(others.dropped);
+            }
         }
-        if (others.dropped != null) {
-            narrow(others.dropped.ranges());
-            dropped.addAll(others.dropped);
-        }
+    }
+
+    /** Whether it has dropped keys that only a second pass drops. */
+    private boolean hasRanges() {
+        return dropped != null && !dropped.areUpToAFloor();
     }
 
     /**
@@ -203,10 +231,10 @@ final class BucketKeys {
         if (picked != null) {
             return picked.areLost() ? Optional.of(KeyRanges.ALL) : Optional.empty();
         }
-        if (sample == null && !lists(listedMin)) {
+        if (sample == null && !lists(listedMin) && (dropped == null || count() < listedMin)) {
             return Optional.empty();
         }
-        KeySample some = sample == null ? sampleOfBag(count()) : sample.inMemory();
+        KeySample some = sample == null ? newSample(count()) : sample.inMemory();
         return Optional.of(
                 KeyRanges.union(
                         Arrays.stream(quantiles.places(count()))

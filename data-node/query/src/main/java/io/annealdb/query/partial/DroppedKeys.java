@@ -6,11 +6,13 @@ import io.annealdb.points.codec.MalformedException;
 
 /** Drops the keys of a bucket that are outside of some ranges, and counts them. For one thread. */
 final class DroppedKeys {
-    private static final int OBJECT_BYTES = 48;
+    private static final int OBJECT_BYTES = 96;
 
     private final KeyRanges ranges;
 
-    /** By range: of the dropped keys, those less than it. */
+    /**
+     * By range: of the dropped keys, those less than it; of a tail, also those equal to its floor.
+     */
     private final long[] below;
 
     private long count;
@@ -18,6 +20,19 @@ final class DroppedKeys {
     DroppedKeys(KeyRanges ranges) {
         this.ranges = ranges;
         this.below = new long[ranges.size()];
+    }
+
+    /** So many keys of which none is above a floor. */
+    static DroppedKeys upTo(long floor, long count) {
+        DroppedKeys dropped = new DroppedKeys(KeyRanges.from(floor));
+        dropped.below[0] = count;
+        dropped.count = count;
+        return dropped;
+    }
+
+    /** Whether all keys above a floor were kept, and only those. */
+    boolean areUpToAFloor() {
+        return below.length == 1 && ranges.greatest(0) == Long.MAX_VALUE && below[0] == count;
     }
 
     KeyRanges ranges() {
@@ -63,9 +78,14 @@ final class DroppedKeys {
     }
 
     /**
+     * These and others; these may be changed for it.
+     *
      * @throws MalformedException if they are of other ranges
      */
-    void addAll(DroppedKeys others) {
+    DroppedKeys and(DroppedKeys others) {
+        if (areUpToAFloor() && others.areUpToAFloor()) {
+            return upTo(Math.max(ranges.least(0), others.ranges.least(0)), count + others.count);
+        }
         if (!ranges.equals(others.ranges)) {
             throw new MalformedException("values that were dropped outside of other ranges");
         }
@@ -73,6 +93,7 @@ final class DroppedKeys {
         for (int range = 0; range < below.length; range++) {
             below[range] += others.below[range];
         }
+        return this;
     }
 
     void save(ByteWriter out) {

@@ -22,7 +22,10 @@ final class KeyBag implements RankSearch.Source {
     private static final int COUNTED_COST = 4;
 
     /** Counting is tried when so many are listed, then at four times as many, and so on. */
-    private static final int FIRST_TRIAL = 512;
+    private static final int FIRST_TRIAL = 128;
+
+    /** Among fewer keys, looking for repeats costs more than a table saves. */
+    private static final int TABLE_KEYS_MIN = 512;
 
     /** Keys that do not repeat among so many are not counted: the table would be slow. */
     private static final int LAST_TRIAL = 1 << 19;
@@ -203,7 +206,7 @@ final class KeyBag implements RankSearch.Source {
     }
 
     private boolean countsInTable() {
-        if (!listed.mayRepeat()) {
+        if (listed.size() < TABLE_KEYS_MIN || !listed.mayRepeat()) {
             return false;
         }
         KeyCounts trial = new KeyCounts();

@@ -38,6 +38,11 @@ public final class KeyRanges {
         return new KeyRanges(Arrays.copyOf(bounds, length));
     }
 
+    /** The keys from one on. */
+    static KeyRanges from(long least) {
+        return new KeyRanges(new long[] {least, Long.MAX_VALUE});
+    }
+
     public int size() {
         return bounds.length / 2;
     }

@@ -5,13 +5,10 @@ package io.annealdb.query.partial;
  * will be counted.
  *
  * @param keysMin that a bucket has so far
- * @param expectedKeys that a bucket will have in the end, about
+ * @param countedWidthMax decimals in a range of so many places are counted
  */
-public record LongLists(int keysMin, double expectedKeys) {
-    /** Counting is faster where each number of a range comes so often. */
-    private static final int REPEATS_MIN = 8;
-
+public record LongLists(int keysMin, double countedWidthMax) {
     boolean contain(BucketKeys keys) {
-        return keys.lists(keysMin) && !keys.bag().hasDecimalsWithin(expectedKeys / REPEATS_MIN);
+        return keys.lists(keysMin) && !keys.bag().hasDecimalsWithin(countedWidthMax);
     }
 }

@@ -35,8 +35,13 @@ public final class QuantilePartial implements PartialAggregate {
     /** By slot; numbers as {@link Values#ordered} has them. */
     private final List<BucketKeys> buckets = new ArrayList<>();
 
+    /** Has keys that the buckets get before they are read; null if there are none. */
+    private KeyTails tails;
+
     private long bytes;
     private boolean thinned;
+    private boolean samplesAll;
+    private long seedOfAll;
     private long[] scratch = NONE;
 
     QuantilePartial(Aggregate call) {
@@ -48,8 +53,29 @@ public final class QuantilePartial implements PartialAggregate {
         while (buckets.size() <= slot) {
             buckets.add(new BucketKeys(floats));
             bytes += BUCKET_BYTES;
+            if (samplesAll) {
+                sample(buckets.size() - 1, seedOfAll);
+            }
         }
         return buckets.get(slot);
+    }
+
+    /** With all that has come for it. */
+    private BucketKeys complete(int slot) {
+        moveTails();
+        return at(slot);
+    }
+
+    private void moveTails() {
+        if (tails == null) {
+            return;
+        }
+        KeyTails moved = tails;
+        tails = null;
+        for (int slot = 0; slot < moved.slots(); slot++) {
+            int from = slot;
+            change(slot, keys -> moved.moveTo(from, keys));
+        }
     }
 
     private void change(int slot, Consumer<BucketKeys> how) {
@@ -62,20 +88,50 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void add(int slot, SeriesColumns run, int columnIndex, int from, int to) {
-        BucketKeys keys = at(slot);
-        if (keys.isNarrowed() && scratch.length <= to - from) {
-            scratch = new long[run.size() + 1];
-        }
         SeriesColumns.Column column = run.columns()[columnIndex];
         if (column.type() != null && column.present() == null) {
-            bytes += keys.add(column.bits(), from, to, scratch);
+            add(slot, column.bits(), from, to);
         } else {
             for (int row = from; row < to; row++) {
                 if (column.has(row)) {
-                    bytes += keys.add(column.bits(), row, row + 1, scratch);
+                    add(slot, column.bits(), row, row + 1);
                 }
             }
         }
+    }
+
+    private void add(int slot, long[] bits, int from, int to) {
+        if (tails != null) {
+            tails.add(slot, bits, from, to);
+            return;
+        }
+        BucketKeys keys = at(slot);
+        if (keys.isNarrowed() && scratch.length <= to - from) {
+            scratch = new long[bits.length + 1];
+        }
+        bytes += keys.add(bits, from, to, scratch);
+    }
+
+    @Override
+    public void addRows(int[] slots, SeriesColumns run, int columnIndex) {
+        SeriesColumns.Column column = run.columns()[columnIndex];
+        if (tails != null && column.present() == null) {
+            tails.add(slots, column.bits(), run.size());
+        } else {
+            PartialAggregate.super.addRows(slots, run, columnIndex);
+        }
+    }
+
+    /**
+     * Of the values that come to a bucket, keeps only the greatest. Once one bucket does, each has
+     * to before its rows come.
+     *
+     * @param share of its values that are kept
+     * @param expected how many values it will have, about
+     */
+    public void keepTail(int slot, double share, long expected) {
+        tails = tails == null ? new KeyTails(floats) : tails;
+        tails.begin(slot, share, expected);
     }
 
     @Override
@@ -95,11 +151,12 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public long valueBytes() {
-        return bytes;
+        return bytes + (tails == null ? 0 : tails.heapBytes());
     }
 
     @Override
     public long spillable(int slot) {
+        moveTails();
         return slot < buckets.size() ? buckets.get(slot).spillable() : 0;
     }
 
@@ -133,8 +190,16 @@ public final class QuantilePartial implements PartialAggregate {
         }
     }
 
-    /** The same of one bucket. */
-    public void sample(int slot, long seed) {
+    /** The same of all buckets, also of those that are to come. */
+    public void sampleAll(long seed) {
+        for (int slot = 0; !samplesAll && slot < buckets.size(); slot++) {
+            sample(slot, seed);
+        }
+        samplesAll = true;
+        seedOfAll = seed;
+    }
+
+    private void sample(int slot, long seed) {
         if (at(slot).isWhole()) {
             change(slot, keys -> keys.sample((seed << Integer.SIZE) + slot));
         }
@@ -149,12 +214,13 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** Whether some bucket does not have all its values. */
     public boolean isThinned() {
+        moveTails();
         return thinned;
     }
 
     /** Where its quantiles are expected in a second pass; empty if it needs no ranges there. */
     public Optional<KeyRanges> rangesOf(int slot, Quantiles quantiles) {
-        return at(slot).ranges(quantiles, NARROWED_KEYS_MIN);
+        return complete(slot).ranges(quantiles, NARROWED_KEYS_MIN);
     }
 
     /** Of the values that come to a bucket, keeps only those within ranges. */
@@ -164,13 +230,13 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** Whether {@link #results} can be asked for. */
     public boolean isExact(int slot, Aggregate call) {
-        BucketKeys keys = at(slot);
+        BucketKeys keys = complete(slot);
         return keys.isWhole() || !hasResult(keys, call) || find(keys, call).isPresent();
     }
 
     @Override
     public void save(int slot, ByteWriter out) {
-        at(slot).save(out);
+        complete(slot).save(out);
     }
 
     @Override
@@ -184,12 +250,12 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void send(int slot, ByteWriter out) {
-        at(slot).send(out);
+        complete(slot).send(out);
     }
 
     /** What {@link #send} has to read. */
     public long bytesOnDisk(int slot) {
-        return at(slot).bytesOnDisk();
+        return complete(slot).bytesOnDisk();
     }
 
     /** Leaves a bucket that has values to the next pass. */
@@ -204,7 +270,13 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
-        List<BucketKeys> others = ((QuantilePartial) other).buckets;
+        QuantilePartial theirs = (QuantilePartial) other;
+        if (tails == null || theirs.tails == null) {
+            theirs.moveTails();
+        } else if (otherSlot < theirs.tails.slots()) {
+            tails.addAll(slot, theirs.tails, otherSlot);
+        }
+        List<BucketKeys> others = theirs.buckets;
         if (otherSlot < others.size()) {
             change(slot, keys -> keys.addAll(others.get(otherSlot)));
         }
@@ -217,6 +289,7 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public List<Result> results(int slot, Aggregate call) {
+        moveTails();
         if (slot >= buckets.size() || !hasResult(buckets.get(slot), call)) {
             return List.of();
         }

@@ -11,11 +11,16 @@ final class Selection {
      *     below
      */
     static long select(long[] values, int place) {
+        return select(values, values.length, place);
+    }
+
+    /** The same among the first so many. */
+    static long select(long[] values, int count, int place) {
         int from = 0;
-        int to = values.length;
+        int to = count;
         // Each round halves what is left, or about so; a row of bad pivots costs no more than
         // sorting.
-        int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(values.length));
+        int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(count));
         while (to - from > 1) {
             if (rounds-- == 0) {
                 Arrays.sort(values, from, to);

@@ -1,5 +1,8 @@
 package io.annealdb.query.select;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.primitives.Doubles;
 import io.annealdb.points.Each;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.Aggregation;
@@ -8,7 +11,9 @@ import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.QuantileTotals;
+import io.annealdb.query.exec.SampleLimits;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TailLimits;
 import io.annealdb.query.partial.Quantiles;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import io.annealdb.query.rows.MeasurementRead;
@@ -61,7 +66,11 @@ final class QuantilePasses {
         Quantiles picked = mayPick ? picked(what, Quantiles.of(calls), shards) : Quantiles.NONE;
         long counted = budget.mark();
         QuantilePass first =
-                QuantilePass.first(sampledMin(shards), picked, shardBuckets(what, shards));
+                QuantilePass.first(
+                        sampled(what, calls, shards),
+                        mayPick ? tails(what, Quantiles.of(calls), shards) : TailLimits.NONE,
+                        picked,
+                        shardBuckets(what, shards));
         GroupTotals totals = read.apply(first);
         if (areExact(totals, calls)) {
             return totals;
@@ -87,11 +96,26 @@ final class QuantilePasses {
         return possible ? all : Quantiles.NONE;
     }
 
-    /** The shards of a shard group share the values of a bucket. */
-    private static int sampledMin(List<ShardSource> shards) {
-        int shardGroups = ExactSums.shardGroups(shards).size();
-        return Math.max(
-                SAMPLED_IN_SHARD_MIN, SAMPLED_MIN * shardGroups / Math.max(1, shards.size()));
+    private static SampleLimits sampled(
+            Aggregation what, List<Aggregate> calls, List<ShardSource> shards) {
+        // The shards of a shard group share the values of a bucket.
+        int inShard =
+                SAMPLED_MIN * ExactSums.shardGroups(shards).size() / Math.max(1, shards.size());
+        double rangesAGroup = Math.max(1, what.buckets() * calls.size());
+        return new SampleLimits(
+                Math.max(SAMPLED_IN_SHARD_MIN, inShard),
+                (int) (QuantileRanges.RANGES_MAX / rangesAGroup));
+    }
+
+    /** None where a bucket has values of many shard groups: a shard cannot know how many. */
+    private static TailLimits tails(Aggregation what, Quantiles all, List<ShardSource> shards) {
+        Multiset<TimeRange> groups = HashMultiset.create(Each.map(shards, ShardSource::times));
+        if (all.median() || groups.elementSet().size() > 1 && shardBuckets(what, shards) < 2) {
+            return TailLimits.NONE;
+        }
+        double lowest = all.ranks().stream().min(Double::compare).orElse(0.0);
+        int widest = groups.entrySet().stream().mapToInt(Multiset.Entry::getCount).max().orElse(1);
+        return new TailLimits(Doubles.constrainToRange(1 - lowest / 100, 0, 1), widest);
     }
 
     private static int shardBuckets(Aggregation what, List<ShardSource> shards) {

@@ -26,7 +26,9 @@ import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.SampleLimits;
 import io.annealdb.query.exec.ScanFilter;
+import io.annealdb.query.exec.TailLimits;
 import io.annealdb.query.partial.Quantiles;
 import java.util.Iterator;
 import java.util.List;
@@ -158,7 +160,10 @@ final class ReadMessages {
         QuantilePassProto.Builder out =
                 QuantilePassProto.newBuilder()
                         .setShardBuckets(pass.shardBuckets())
-                        .setSampledMin(pass.sampledMin())
+                        .setSampledMin(pass.sampled().listedMin())
+                        .setTailShare(pass.tails().share())
+                        .setTailShards(pass.tails().shards())
+                        .setSampledGroupsMax(pass.sampled().groupsMax())
                         .addAllPickedRanks(pass.picked().ranks())
                         .setPickedMedian(pass.picked().median());
         pass.ranges()
@@ -172,7 +177,10 @@ final class ReadMessages {
         }
         QuantilePassProto pass = request.getQuantilePass();
         return new QuantilePass(
-                pass.getSampledMin(),
+                new SampleLimits(pass.getSampledMin(), pass.getSampledGroupsMax()),
+                pass.hasTailShare()
+                        ? new TailLimits(pass.getTailShare(), pass.getTailShards())
+                        : TailLimits.NONE,
                 pass.hasRanges()
                         ? Optional.of(QuantileRanges.decode(pass.getRanges().toByteArray()))
                         : Optional.empty(),

@@ -11,6 +11,8 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.SampleLimits;
+import io.annealdb.query.exec.TailLimits;
 import io.annealdb.query.partial.Quantiles;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
@@ -75,7 +77,8 @@ class AcrossShardsMessagesTest {
                                 List.of(new CallSpec.Aggregate("median", column, 0, List.of(), 0)),
                                 new ReadTimes(0, 9, TimeBuckets.NONE, true, 0)));
         Quantiles picked = new Quantiles(List.of(99.9), true);
-        QuantilePass first = QuantilePass.first(512, picked, 24);
+        QuantilePass first =
+                QuantilePass.first(new SampleLimits(512, 11), new TailLimits(0.05, 3), picked, 24);
         QuantilePass second = first.second(new QuantileRanges());
 
         assertThat(received(median).pass()).isSameAs(QuantilePass.WHOLE);

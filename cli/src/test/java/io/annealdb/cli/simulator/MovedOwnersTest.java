@@ -15,7 +15,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.repair.job.JobState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Owners change (rules.md O1, O5), on real nodes in one thread. */
 class MovedOwnersTest {
-    private static final Question.Fields FIELDS = new Question.Fields("cpu");
+    private static final ColumnQuestion.Fields FIELDS = new ColumnQuestion.Fields("cpu");
 
     private final World world = new World(1);
     private final SimulatedCluster cluster =

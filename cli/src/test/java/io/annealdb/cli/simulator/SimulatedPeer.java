@@ -21,6 +21,7 @@ import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.job.HopReport;
@@ -209,7 +210,7 @@ final class SimulatedPeer implements Peer {
     }
 
     @Override
-    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, TotalsQuestion question) {
         return Optional.of(new SimulatedBatch(this, question, inOrder));
     }
 

@@ -2,7 +2,7 @@ package io.annealdb.cli.simulator;
 
 import io.annealdb.data.write.Consistency;
 import io.annealdb.image.ShardPlace;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.repair.job.RepairJob;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -284,7 +284,7 @@ final class Story {
                             .get(0)
                             .parts()
                             .calls()
-                            .ask(place.shard().id(), new Question.Fields("mix"), true)
+                            .ask(place.shard().id(), new ColumnQuestion.Fields("mix"), true)
                             .values()
                             .stream()
                             .anyMatch(types -> types.size() > 1);

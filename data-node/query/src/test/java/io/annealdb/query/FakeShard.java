@@ -29,6 +29,7 @@ import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -363,7 +364,7 @@ final class FakeShard implements ShardSource, ShardContent {
     @SuppressWarnings("unchecked") // totals for totals
     public <A> A ask(Question<A> question) {
         questions++;
-        if (!(question instanceof Question.Totals asked)) {
+        if (!(question instanceof TotalsQuestion asked)) {
             return question.answer(this, Question.Means.ALONE);
         }
         totals++;
@@ -372,7 +373,7 @@ final class FakeShard implements ShardSource, ShardContent {
         QuantilePass pass = ignoresPasses ? QuantilePass.WHOLE : sent(asked.pass());
         totaling = true;
         try {
-            Question.Totals received = new Question.Totals(asked.series(), there).in(pass);
+            TotalsQuestion received = new TotalsQuestion(asked.series(), there).in(pass);
             return (A)
                     (served == null
                             ? sent(asked.what(), received.answer(this, Question.Means.ALONE))
@@ -382,7 +383,7 @@ final class FakeShard implements ShardSource, ShardContent {
         }
     }
 
-    private GroupTotals served(Aggregation what, Question.Totals question) {
+    private GroupTotals served(Aggregation what, TotalsQuestion question) {
         try (QueryMemory.Room room = served.enter()) {
             Question.Means means =
                     new Question.Means(work -> {}, 1, Holding.of(room::take, room::spill));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.exec.Inquiry;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.grammar.InfluxQl;
@@ -118,7 +118,8 @@ class MixedTypesTest {
                     @Override
                     public void ask(List<Inquiry<?>> inquiries) {
                         for (Inquiry<?> each : inquiries) {
-                            if (each.question() instanceof Question.FieldsByMeasurement fields) {
+                            if (each.question()
+                                    instanceof NameQuestion.FieldsByMeasurement fields) {
                                 asked.add(fields.where());
                             }
                         }

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 /** The fields, and perhaps the tags, that each of some shards has of one measurement. */
 final class AssumedColumns implements Assumption {
     private final KnownFields.OfMeasurement known;
-    private final Question.OfColumns<?> question;
-    private final Map<ShardSource, Question.MeasurementColumns> assumed = new LinkedHashMap<>();
+    private final ColumnQuestion<?> question;
+    private final Map<ShardSource, ColumnQuestion.MeasurementColumns> assumed =
+            new LinkedHashMap<>();
 
     /** Never reset: a helper of a question that has failed may still take answers. */
     private volatile boolean changed;
@@ -23,7 +24,7 @@ final class AssumedColumns implements Assumption {
     /**
      * @param question for the columns alone
      */
-    AssumedColumns(KnownFields known, Question.OfColumns<?> question) {
+    AssumedColumns(KnownFields known, ColumnQuestion<?> question) {
         this.known = known.of(question.measurement());
         this.question = question;
     }
@@ -33,14 +34,14 @@ final class AssumedColumns implements Assumption {
      *
      * @return asks the other shards
      */
-    Inquiry<?> assume(List<ShardSource> shards, Consumer<Question.MeasurementColumns> each) {
+    Inquiry<?> assume(List<ShardSource> shards, Consumer<ColumnQuestion.MeasurementColumns> each) {
         List<ShardSource> unknown = new ArrayList<>();
         for (ShardSource shard : shards) {
             long id = shard.shard();
-            Optional<Question.MeasurementColumns> before =
+            Optional<ColumnQuestion.MeasurementColumns> before =
                     question.tags()
                             ? known.columns(id)
-                            : known.fields(id).map(Question.MeasurementColumns::of);
+                            : known.fields(id).map(ColumnQuestion.MeasurementColumns::of);
             if (before.isPresent()) {
                 assumed.put(shard, before.get());
                 each.accept(before.get());
@@ -53,8 +54,8 @@ final class AssumedColumns implements Assumption {
 
     private <A> Inquiry<A> columnsOf(
             List<ShardSource> shards,
-            Question.OfColumns<A> asked,
-            Consumer<Question.MeasurementColumns> each) {
+            ColumnQuestion<A> asked,
+            Consumer<ColumnQuestion.MeasurementColumns> each) {
         return comparing(shards, asked, (shard, answer) -> each.accept(asked.columns(answer)));
     }
 
@@ -94,7 +95,7 @@ final class AssumedColumns implements Assumption {
             }
         }
         boolean alone = all.size() == read.size();
-        Question.OfColumns<A> both =
+        ColumnQuestion<A> both =
                 little.form()
                         .with(
                                 question.measurement(),
@@ -108,15 +109,13 @@ final class AssumedColumns implements Assumption {
     }
 
     private <A> Inquiry<A> comparing(
-            List<ShardSource> shards,
-            Question.OfColumns<A> asked,
-            BiConsumer<ShardSource, A> each) {
+            List<ShardSource> shards, ColumnQuestion<A> asked, BiConsumer<ShardSource, A> each) {
         return new Inquiry<>(
                 shards,
                 asked,
                 (shard, answer) -> {
                     A kept = known.note(shard.shard(), asked, answer);
-                    Question.MeasurementColumns before = assumed.get(shard);
+                    ColumnQuestion.MeasurementColumns before = assumed.get(shard);
                     if (before != null && !before.equals(asked.columns(kept))) {
                         changed = true;
                     }

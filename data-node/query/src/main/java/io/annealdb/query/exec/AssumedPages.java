@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 /** The series that each of some shards has, where one page holds them. */
 final class AssumedPages implements Assumption {
     private final List<ShardSource> shards;
-    private final Question.Series question;
+    private final NameQuestion.Series question;
     private final KnownUnions.Union<Map<Long, Page<SeriesKey>>> before;
 
     /** By shard, of those that have any; null before they are asked. */
@@ -21,7 +21,7 @@ final class AssumedPages implements Assumption {
      */
     AssumedPages(
             List<ShardSource> shards,
-            Question.Series question,
+            NameQuestion.Series question,
             KnownUnions.Union<Map<Long, Page<SeriesKey>>> before) {
         this.shards = shards;
         this.question = question;

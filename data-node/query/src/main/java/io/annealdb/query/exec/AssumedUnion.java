@@ -5,12 +5,11 @@ import java.util.List;
 /** The names that some shards have together. */
 final class AssumedUnion<A> implements Assumption {
     private final List<ShardSource> shards;
-    private final Question.Names<A> question;
+    private final NameQuestion<A> question;
     private final KnownUnions.Union<A> assumed;
     private KnownUnions.Union<A> current; // null before the check
 
-    AssumedUnion(
-            List<ShardSource> shards, Question.Names<A> question, KnownUnions.Union<A> assumed) {
+    AssumedUnion(List<ShardSource> shards, NameQuestion<A> question, KnownUnions.Union<A> assumed) {
         this.shards = shards;
         this.question = question;
         this.assumed = assumed;

@@ -60,8 +60,8 @@ public final class Assumptions {
     /** Gives the columns of each shard. */
     <A> void columns(
             List<ShardSource> shards,
-            Question.OfColumns<A> question,
-            Consumer<Question.MeasurementColumns> each) {
+            ColumnQuestion<A> question,
+            Consumer<ColumnQuestion.MeasurementColumns> each) {
         if (!areWorthIt(shards)) {
             ask(
                     new Inquiry<>(
@@ -82,7 +82,7 @@ public final class Assumptions {
     }
 
     /** Gives parts of the names that shards have together. */
-    <A> void union(List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+    <A> void union(List<ShardSource> shards, NameQuestion<A> question, Consumer<A> each) {
         Question.Merged<A> merged = new Question.Merged<>(question);
         Optional<KnownUnions.Key<A>> key =
                 areWorthIt(shards) ? KnownUnions.key(shards, question) : Optional.empty();
@@ -112,7 +112,7 @@ public final class Assumptions {
     /** Gives the first page of the series that each shard has. */
     void firstPages(
             List<ShardSource> shards,
-            Question.Series question,
+            NameQuestion.Series question,
             BiConsumer<ShardSource, Page<SeriesKey>> each) {
         Optional<KnownUnions.Key<Map<Long, Page<SeriesKey>>>> key =
                 areWorthIt(shards)

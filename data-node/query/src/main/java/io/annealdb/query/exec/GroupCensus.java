@@ -39,7 +39,7 @@ final class GroupCensus {
      * @return empty if it does not, or the series are too many
      */
     static Optional<GroupCensus> of(
-            Question.Totals question, ShardContent copy, Predicate<GroupCensus> useful) {
+            TotalsQuestion question, ShardContent copy, Predicate<GroupCensus> useful) {
         Aggregation what = question.what();
         NameSource names = copy.namesAround(what.firstTime(), what.lastTime());
         Function<SeriesKey, GroupKey> groupOf = GroupKey.by(what.tags());

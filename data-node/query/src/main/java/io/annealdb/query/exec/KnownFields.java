@@ -61,11 +61,11 @@ final class KnownFields {
             return Optional.ofNullable(fields.shards.get(shard));
         }
 
-        synchronized Optional<Question.MeasurementColumns> columns(long shard) {
+        synchronized Optional<ColumnQuestion.MeasurementColumns> columns(long shard) {
             SortedSet<String> known = tags.shards.get(shard);
             return known == null
                     ? Optional.empty()
-                    : fields(shard).map(of -> new Question.MeasurementColumns(of, known));
+                    : fields(shard).map(of -> new ColumnQuestion.MeasurementColumns(of, known));
         }
 
         /**
@@ -73,11 +73,11 @@ final class KnownFields {
          *
          * @return the same answer with those that are kept, which compare by identity
          */
-        synchronized <A> A note(long shard, Question.OfColumns<A> question, A answer) {
-            Question.MeasurementColumns now = question.columns(answer);
+        synchronized <A> A note(long shard, ColumnQuestion<A> question, A answer) {
+            ColumnQuestion.MeasurementColumns now = question.columns(answer);
             return question.withColumns(
                     answer,
-                    new Question.MeasurementColumns(
+                    new ColumnQuestion.MeasurementColumns(
                             noteFields(shard, now.fields()),
                             question.tags() ? tags.put(shard, now.tags()) : now.tags()));
         }

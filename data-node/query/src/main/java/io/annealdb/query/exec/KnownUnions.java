@@ -52,24 +52,24 @@ final class KnownUnions {
     }
 
     /** Empty where answers are not kept. */
-    static <A> Optional<Key<A>> key(List<ShardSource> shards, Question.Names<A> question) {
+    static <A> Optional<Key<A>> key(List<ShardSource> shards, NameQuestion<A> question) {
         Class<?> kind = question.getClass();
-        if (question instanceof Question.FieldsByMeasurement fields) {
+        if (question instanceof NameQuestion.FieldsByMeasurement fields) {
             return key(shards, fields.where(), List.of(kind, place(fields.range())));
         }
-        if (question instanceof Question.Measurements names) {
+        if (question instanceof NameQuestion.Measurements names) {
             return key(shards, names.where(), List.of(kind, place(names.range())));
         }
-        if (question instanceof Question.TagKeys keys) {
+        if (question instanceof NameQuestion.TagKeys keys) {
             return key(shards, keys.where(), List.of(kind, place(keys.range())));
         }
-        if (question instanceof Question.TagValues values) {
+        if (question instanceof NameQuestion.TagValues values) {
             return key(
                     shards,
                     values.where(),
                     List.of(kind, values.keys(), values.valuesMax(), place(values.wanted())));
         }
-        return question instanceof Question.Series series
+        return question instanceof NameQuestion.Series series
                 ? key(
                         shards,
                         series.where(),

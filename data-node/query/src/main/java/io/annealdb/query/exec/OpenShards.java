@@ -149,8 +149,8 @@ public final class OpenShards implements AutoCloseable {
         return shard.ask(question);
     }
 
-    /** As {@link ShardCatalog#prefetch(List, Question.Totals)}. */
-    public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+    /** As {@link ShardCatalog#prefetch(List, TotalsQuestion)}. */
+    public Prefetch prefetch(List<ShardSource> inOrder, TotalsQuestion question) {
         assumptions.check();
         return inOrder.size() < 2 ? Prefetch.NONE : catalog.prefetch(inOrder, question);
     }
@@ -167,7 +167,7 @@ public final class OpenShards implements AutoCloseable {
      * @param each takes parts of the union; they may overlap
      */
     public <A> void askMerged(
-            List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+            List<ShardSource> shards, NameQuestion<A> question, Consumer<A> each) {
         context.checkCancelled();
         assumptions.union(shards, question, untilCancelled(each));
     }
@@ -175,7 +175,7 @@ public final class OpenShards implements AutoCloseable {
     /** As {@link #ask}, for series that are likely to be few, and may be assumed. */
     public void firstPages(
             List<ShardSource> shards,
-            Question.Series question,
+            NameQuestion.Series question,
             BiConsumer<ShardSource, Page<SeriesKey>> each) {
         context.checkCancelled();
         assumptions.firstPages(shards, question, untilCancelled(each));
@@ -189,7 +189,7 @@ public final class OpenShards implements AutoCloseable {
     public <T extends Page.Name<T>> Page<T> mergedPage(
             List<ShardSource> shards,
             Page.Wanted<T> wanted,
-            Function<Page.Wanted<T>, Question.Names<Page<T>>> question) {
+            Function<Page.Wanted<T>, NameQuestion<Page<T>>> question) {
         Page.Builder<T> merged = new Page.Builder<>(wanted);
         askMerged(shards, question.apply(wanted), merged::add);
         return merged.build();
@@ -204,10 +204,12 @@ public final class OpenShards implements AutoCloseable {
             List<ShardSource> shards,
             String measurement,
             boolean withTags,
-            Consumer<Question.MeasurementColumns> each) {
+            Consumer<ColumnQuestion.MeasurementColumns> each) {
         context.checkCancelled();
-        Question.OfColumns<?> question =
-                withTags ? new Question.Columns(measurement) : new Question.Fields(measurement);
+        ColumnQuestion<?> question =
+                withTags
+                        ? new ColumnQuestion.Columns(measurement)
+                        : new ColumnQuestion.Fields(measurement);
         assumptions.columns(shards, question, untilCancelled(each));
     }
 

@@ -19,10 +19,10 @@ public final class PointBudget {
     }
 
     /** The same as shards are asked for it: with the number of its rows, where that matters. */
-    public Question.Totals counting(Question.Totals question) {
+    public TotalsQuestion counting(TotalsQuestion question) {
         return pointsMax == 0
                 ? question
-                : new Question.Totals(question.series(), question.what().countingTo(pointsMax));
+                : new TotalsQuestion(question.series(), question.what().countingTo(pointsMax));
     }
 
     /**

@@ -30,7 +30,7 @@ public interface ShardCatalog {
      * Announces that these shards will be asked for the same totals, in this order, so that each
      * node is called once for all its shards.
      */
-    default Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+    default Prefetch prefetch(List<ShardSource> inOrder, TotalsQuestion question) {
         return Prefetch.NONE;
     }
 

@@ -36,7 +36,7 @@ public interface ShardSource extends SeriesSource, AutoCloseable {
 
     @Override
     default List<SeriesKey> series(SeriesPredicate where) {
-        return ask(new Question.Series(where, Page.Wanted.all())).names();
+        return ask(new NameQuestion.Series(where, Page.Wanted.all())).names();
     }
 
     @Override

@@ -17,7 +17,7 @@ public sealed interface ShortRead<A> {
      * @param measurement whose fields are wanted; "" for none
      * @param tags whether its tags are wanted too; the question says whether it has them
      */
-    Question.OfColumns<A> with(String measurement, boolean tags, Allowance allowance);
+    ColumnQuestion<A> with(String measurement, boolean tags, Allowance allowance);
 
     /** What an answer takes of the heap, about. */
     long heapBytes(A answer);
@@ -29,14 +29,14 @@ public sealed interface ShortRead<A> {
     void discard(A answer);
 
     /** For what rows come to. */
-    record OfTotals(Question.Totals totals) implements ShortRead<Question.PlannedTotals> {
+    record OfTotals(TotalsQuestion totals) implements ShortRead<ColumnQuestion.PlannedTotals> {
         @Override
-        public Question.Planned with(String measurement, boolean tags, Allowance allowance) {
-            return new Question.Planned(measurement, totals, allowance);
+        public ColumnQuestion.Planned with(String measurement, boolean tags, Allowance allowance) {
+            return new ColumnQuestion.Planned(measurement, totals, allowance);
         }
 
         @Override
-        public long heapBytes(Question.PlannedTotals answer) {
+        public long heapBytes(ColumnQuestion.PlannedTotals answer) {
             return answer.totals()
                     .filter(some -> !some.isEmpty())
                     .map(GroupTotals::heapBytes)
@@ -44,12 +44,12 @@ public sealed interface ShortRead<A> {
         }
 
         @Override
-        public boolean hasResult(Question.PlannedTotals answer) {
+        public boolean hasResult(ColumnQuestion.PlannedTotals answer) {
             return answer.totals().isPresent();
         }
 
         @Override
-        public void discard(Question.PlannedTotals answer) {
+        public void discard(ColumnQuestion.PlannedTotals answer) {
             answer.totals().ifPresent(GroupTotals::close);
         }
 
@@ -73,24 +73,25 @@ public sealed interface ShortRead<A> {
      * @param acrossShards as {@link ShardContent.Scan#limitedAcrossShards}
      */
     record OfRows(ShardContent.Scan scan, boolean acrossShards)
-            implements ShortRead<Question.PlannedRows> {
+            implements ShortRead<ColumnQuestion.PlannedRows> {
         @Override
-        public Question.PlannedScan with(String measurement, boolean tags, Allowance allowance) {
+        public ColumnQuestion.PlannedScan with(
+                String measurement, boolean tags, Allowance allowance) {
             ShardContent.Scan asked = acrossShards ? scan.limitedAcrossShards() : scan;
-            return new Question.PlannedScan(measurement, tags, asked, allowance);
+            return new ColumnQuestion.PlannedScan(measurement, tags, asked, allowance);
         }
 
         @Override
-        public long heapBytes(Question.PlannedRows answer) {
+        public long heapBytes(ColumnQuestion.PlannedRows answer) {
             return answer.rows().map(runs -> Each.sum(runs, SeriesColumns::heapBytes)).orElse(0L);
         }
 
         @Override
-        public boolean hasResult(Question.PlannedRows answer) {
+        public boolean hasResult(ColumnQuestion.PlannedRows answer) {
             return answer.rows().isPresent();
         }
 
         @Override
-        public void discard(Question.PlannedRows answer) {}
+        public void discard(ColumnQuestion.PlannedRows answer) {}
     }
 }

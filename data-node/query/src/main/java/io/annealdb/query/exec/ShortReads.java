@@ -60,8 +60,8 @@ final class ShortReads {
 
     /** Empty if there is much to read. */
     static Optional<GroupTotals> totals(
-            ShardContent copy, Question.Planned planned, Question.Means means) {
-        Question.Totals question = planned.totals();
+            ShardContent copy, ColumnQuestion.Planned planned, Question.Means means) {
+        TotalsQuestion question = planned.totals();
         ShardContent.Scan scan = planned.scan();
         Allowance allowance = planned.allowance();
         Optional<ScanEstimate> estimate = estimate(copy, scan, allowance);
@@ -88,7 +88,7 @@ final class ShortReads {
     /** Groups are counted only where that decides. */
     private static ShortReadCost cost(
             ShardContent copy,
-            Question.Totals question,
+            TotalsQuestion question,
             ShardContent.Scan scan,
             ScanEstimate shard,
             Allowance allowance) {
@@ -105,7 +105,7 @@ final class ShortReads {
     }
 
     /** Infinite where that is not known cheaply. */
-    private static double groupsAtMost(ShardContent copy, Question.Totals question) {
+    private static double groupsAtMost(ShardContent copy, TotalsQuestion question) {
         Optional<Set<String>> measurements = question.series().onlyMeasurements();
         if (measurements.isEmpty()) {
             return Double.POSITIVE_INFINITY;

@@ -45,12 +45,12 @@ final class ThinningChoice {
         }
     }
 
-    private final Question.Totals question;
+    private final TotalsQuestion question;
     private final QuantilePass pass;
     private final int[] calls;
     private final Holding holding;
 
-    private ThinningChoice(Question.Totals question, Holding holding) {
+    private ThinningChoice(TotalsQuestion question, Holding holding) {
         this.question = question;
         this.pass = question.pass();
         this.calls = question.what().quantileCalls();
@@ -58,14 +58,14 @@ final class ThinningChoice {
     }
 
     /** On the thread that reads the copy, before its parts are begun. */
-    static Plan of(Question.Totals question, ShardContent copy, Holding holding) {
+    static Plan of(TotalsQuestion question, ShardContent copy, Holding holding) {
         return question.pass() == QuantilePass.WHOLE
                 ? Plan.NONE
                 : new ThinningChoice(question, holding).plan(copy);
     }
 
     /** For rows that another node has sent: none of them is to come twice. */
-    static List<QuantileThinning> ofSentRows(Question.Totals question) {
+    static List<QuantileThinning> ofSentRows(TotalsQuestion question) {
         return question.pass().ranges().stream()
                 .<QuantileThinning>map(
                         ranges -> new QuantileNarrowing(ranges, question.what().quantileCalls()))

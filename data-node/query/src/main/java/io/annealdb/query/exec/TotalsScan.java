@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/** Computes {@link Question.Totals} from one copy, in parts that several threads share. */
+/** Computes {@link TotalsQuestion} from one copy, in parts that several threads share. */
 final class TotalsScan {
     /** More parts than threads: some take longer than others. */
     private static final int PARTS_A_THREAD = 4;
@@ -27,11 +27,11 @@ final class TotalsScan {
     /** So few are in several parts in any order of series. */
     private static final int FEW_GROUPS = 16;
 
-    private final Question.Totals question;
+    private final TotalsQuestion question;
     private final Aggregation what;
     private final Holding holding;
 
-    TotalsScan(Question.Totals question, Holding holding) {
+    TotalsScan(TotalsQuestion question, Holding holding) {
         this.question = question;
         this.what = question.what();
         this.holding = holding;

@@ -4,8 +4,8 @@ import com.google.common.collect.Maps;
 import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -59,7 +59,7 @@ public record FirstGroupReads(List<MeasurementRead> reads, Set<String> partial) 
         for (MeasurementRead read : MeasurementRead.together(each)) {
             shards.askMerged(
                     Each.map(read.sources(), ShardSource.class::cast),
-                    new Question.Measurements(read.series()),
+                    new NameQuestion.Measurements(read.series()),
                     measurements::addAll);
         }
         return measurements;

@@ -6,10 +6,10 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.ColumnReader;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -176,7 +176,7 @@ public record FoundMeasurement(
                                     Each.map(measurements, FoundMeasurement::name))) {
                         open.askMerged(
                                 shards,
-                                new Question.TagKeys(series),
+                                new NameQuestion.TagKeys(series),
                                 keys -> keys.values().forEach(tags::addAll));
                     }
                 });

@@ -14,6 +14,7 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Exprs;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.Question;
@@ -525,7 +526,7 @@ public final class MeasurementRead {
     }
 
     /** A question about the series that may have a point in the time that is read. */
-    <A> Question<A> inTime(Question.Names<A> question, List<ShardSource> shards) {
+    <A> Question<A> inTime(NameQuestion<A> question, List<ShardSource> shards) {
         long minTime = select.minTime(select.lookback());
         long maxTime = select.maxTime(select.lookback());
         return Iterables.all(shards, shard -> shard.isWithin(minTime, maxTime))

@@ -6,8 +6,8 @@ import io.annealdb.points.SeriesSketch;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryLimits;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class SeriesBound {
         for (MeasurementRead read : MeasurementRead.together(reads)) {
             shards.askMerged(
                     Each.map(read.sources(), ShardSource.class::cast),
-                    new Question.SeriesCount(read.series(), true),
+                    new NameQuestion.SeriesCount(read.series(), true),
                     parts::add);
         }
         // One node's count is enough to refuse, without the cost that the limit is meant to spare.

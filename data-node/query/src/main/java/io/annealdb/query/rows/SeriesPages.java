@@ -8,6 +8,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.SeriesSource;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
@@ -75,7 +76,7 @@ final class SeriesPages {
     private void count(List<ShardSource> some) {
         shards.ask(
                 some,
-                asked(new Question.SeriesCount(where, true), some),
+                asked(new NameQuestion.SeriesCount(where, true), some),
                 (shard, count) -> {
                     if (count.exact() > SeriesGroups.NAMED_MAX) {
                         int listed = firstPages.get(shard).names().size();
@@ -94,7 +95,7 @@ final class SeriesPages {
         return Math.max(1, context.room().share() / 2);
     }
 
-    private <A> Question<A> asked(Question.Names<A> question, List<ShardSource> of) {
+    private <A> Question<A> asked(NameQuestion<A> question, List<ShardSource> of) {
         return purpose == Purpose.LIMITS || purpose == Purpose.SLICE
                 ? question
                 : read.inTime(question, of);
@@ -104,8 +105,8 @@ final class SeriesPages {
         return shards.ask(shard, asked(question(after, pageBytes(context)), List.of(shard)));
     }
 
-    private Question.Series question(SeriesKey after, long bytes) {
-        return new Question.Series(where, new Page.Wanted<>(after, bytes));
+    private NameQuestion.Series question(SeriesKey after, long bytes) {
+        return new NameQuestion.Series(where, new Page.Wanted<>(after, bytes));
     }
 
     /**

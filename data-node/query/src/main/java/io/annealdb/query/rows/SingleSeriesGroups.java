@@ -7,8 +7,8 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -51,7 +51,7 @@ public final class SingleSeriesGroups {
         Set<String> stored = new HashSet<>();
         shards.askMerged(
                 sources,
-                new Question.TagKeys(read.series()),
+                new NameQuestion.TagKeys(read.series()),
                 part -> part.values().forEach(stored::addAll));
         return tags.containsAll(stored);
     }
@@ -86,8 +86,8 @@ public final class SingleSeriesGroups {
      */
     private Page<SeriesKey> next(ShardSource shard, Page<SeriesKey> before, long bytes) {
         SeriesKey after = before == null ? null : Iterables.getLast(before.names());
-        Question.Series question =
-                new Question.Series(read.series(), new Page.Wanted<>(after, bytes));
+        NameQuestion.Series question =
+                new NameQuestion.Series(read.series(), new Page.Wanted<>(after, bytes));
         return shards.ask(shard, read.inTime(question, List.of(shard)));
     }
 

@@ -11,8 +11,8 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +151,7 @@ final class SlicePicker {
     }
 
     /**
-     * @param groups as that of {@link Question.Series}
+     * @param groups as that of {@link NameQuestion.Series}
      */
     private Page<SeriesKey> addPage(
             MeasurementRead read,
@@ -164,7 +164,7 @@ final class SlicePicker {
                 shards.mergedPage(
                         stored(read),
                         new Page.Wanted<>(after, Math.max(1, pageBytes / 2)),
-                        some -> new Question.Series(read.series(), some, groups));
+                        some -> new NameQuestion.Series(read.series(), some, groups));
         page.names().forEach(first::add);
         return page;
     }

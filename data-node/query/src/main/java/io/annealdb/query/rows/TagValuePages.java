@@ -6,8 +6,8 @@ import com.google.common.collect.Iterables;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.Collections;
 import java.util.Iterator;
@@ -71,7 +71,7 @@ final class TagValuePages extends AbstractIterator<String> {
                             .mergedPage(
                                     source.stored(),
                                     wanted,
-                                    some -> new Question.TagValues(where, Set.of(tag), some));
+                                    some -> new NameQuestion.TagValues(where, Set.of(tag), some));
             left = page.names().iterator();
             after = Iterables.getLast(page.names(), null);
             more = page.more();

@@ -4,7 +4,7 @@ import com.google.common.collect.Iterators;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -52,7 +52,9 @@ record ValueSlice(TagValuePages.Source source, String tag, long start, long end)
         Page<SeriesKey> first =
                 source.shards()
                         .mergedPage(
-                                source.stored(), one, some -> new Question.Series(without, some));
+                                source.stored(),
+                                one,
+                                some -> new NameQuestion.Series(without, some));
         return !first.names().isEmpty();
     }
 }

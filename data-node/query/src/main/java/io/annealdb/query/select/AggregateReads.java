@@ -10,7 +10,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CallSpec;
@@ -102,7 +102,7 @@ final class AggregateReads {
         for (MeasurementRead read : withValues()) {
             ShardSequence sequence = ShardSequence.of(what, read, reads, nothing);
             if (isComputedThere(read, what)) {
-                asked.expect(sequence, new Question.Totals(read.series(), sent(what, read)));
+                asked.expect(sequence, new TotalsQuestion(read.series(), sent(what, read)));
             } else if (read.ofSubquery()) {
                 inlined(read, what)
                         .filter(InlinedSubquery::isAlwaysBetter)
@@ -188,7 +188,7 @@ final class AggregateReads {
             if (isComputedThere(read, what)) {
                 SeriesPredicate series =
                         listed == null ? read.series() : listed.among(read.series());
-                ofShards.merge(sequence, new Question.Totals(series, sent(what, read)), out);
+                ofShards.merge(sequence, new TotalsQuestion(series, sent(what, read)), out);
             } else {
                 inlined(read, what)
                         .filter(

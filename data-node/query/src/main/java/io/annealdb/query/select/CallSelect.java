@@ -12,7 +12,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.plan.BoundSelect;
@@ -337,7 +337,7 @@ final class CallSelect extends SelectRun {
                     GroupTotals picked = new GroupTotals(edges, context.holding());
                     asked.merge(
                             ShardSequence.all(read.sources()),
-                            new Question.Totals(read.series(), edges),
+                            new TotalsQuestion(read.series(), edges),
                             picked);
                     return picked;
                 });

@@ -8,9 +8,10 @@ import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupKey;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.ReadTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class ExactSums {
     private ExactSums() {}
 
     /** Whether that is known to be so. */
-    static boolean hold(OpenShards open, List<ShardSource> shards, Question.Totals question) {
+    static boolean hold(OpenShards open, List<ShardSource> shards, TotalsQuestion question) {
         return isWorthListing(shards.get(0).times(), question.what())
                 && hasBucketsWithinShardGroups(shards, question.what().times())
                 && hasOneSeriesAGroup(open, shards, question);
@@ -53,7 +54,7 @@ final class ExactSums {
     static boolean hasManySeries(
             OpenShards open, List<ShardSource> shards, SeriesPredicate series) {
         List<SeriesSketch> byNode = new ArrayList<>();
-        open.askMerged(shards, new Question.SeriesCount(series, true), byNode::add);
+        open.askMerged(shards, new NameQuestion.SeriesCount(series, true), byNode::add);
         return Iterables.any(byNode, count -> count.estimate() >= MANY_SERIES);
     }
 
@@ -78,14 +79,14 @@ final class ExactSums {
     }
 
     private static boolean hasOneSeriesAGroup(
-            OpenShards open, List<ShardSource> shards, Question.Totals question) {
+            OpenShards open, List<ShardSource> shards, TotalsQuestion question) {
         List<String> tags = question.what().tags();
         // A node's page is that of all its shards together.
         int bytesOfShard = KEY_BYTES_MAX / shards.size() + 1;
         List<Page<SeriesKey>> pages = new ArrayList<>();
         open.askMerged(
                 shards,
-                new Question.Series(question.series(), new Page.Wanted<>(null, bytesOfShard)),
+                new NameQuestion.Series(question.series(), new Page.Wanted<>(null, bytesOfShard)),
                 pages::add);
         Function<SeriesKey, GroupKey> groupOf = GroupKey.by(tags);
         Map<GroupKey, SeriesKey> members = new HashMap<>();

@@ -10,10 +10,10 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.ColumnReader;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Projection;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.SeriesCalls;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.CompiledSelect;
@@ -36,7 +36,7 @@ final class InlinedSubquery {
     private final ShardTotals shards;
     private final List<Ask> asks = new ArrayList<>();
 
-    private record Ask(MeasurementRead stored, Question.Totals question) {
+    private record Ask(MeasurementRead stored, TotalsQuestion question) {
         List<ShardSource> shards() {
             return Each.map(stored.sources(), ShardSource.class::cast);
         }
@@ -132,7 +132,7 @@ final class InlinedSubquery {
     private void ask(MeasurementRead stored, Projection rows) {
         SeriesPredicate series =
                 new SeriesPredicate.All(List.of(stored.series(), outer.seriesOfCondition()));
-        asks.add(new Ask(stored, new Question.Totals(series, what.over(rows))));
+        asks.add(new Ask(stored, new TotalsQuestion(series, what.over(rows))));
     }
 
     /** A series is in one shard of each shard group. */

@@ -8,9 +8,9 @@ import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.rows.FoundMeasurement;
 import java.util.ArrayList;
@@ -93,8 +93,8 @@ final class MatchingMeasurements {
     }
 
     private void fill(MeasurementPage<Held> page) {
-        Question.FieldsByMeasurement question =
-                new Question.FieldsByMeasurement(matching, page.range());
+        NameQuestion.FieldsByMeasurement question =
+                new NameQuestion.FieldsByMeasurement(matching, page.range());
         open.askMerged(
                 shards,
                 question,
@@ -112,7 +112,7 @@ final class MatchingMeasurements {
         for (SeriesPredicate named : NamedMeasurements.predicates(mixed.keySet())) {
             open.ask(
                     shards,
-                    new Question.FieldsByMeasurement(named, range),
+                    new NameQuestion.FieldsByMeasurement(named, range),
                     (shard, some) ->
                             some.forEach((name, fields) -> mixed.get(name).and(Held.of(fields))));
         }

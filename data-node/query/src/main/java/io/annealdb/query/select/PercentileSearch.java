@@ -15,8 +15,8 @@ import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.QuantilePass;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.EqualPoints;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
@@ -202,8 +202,8 @@ final class PercentileSearch {
         GroupTotals totals =
                 new GroupTotals(values, PickedRow.NONE, null, groupsAscend, passes.holding());
         for (MeasurementRead read : reads) {
-            Question.Totals question =
-                    new Question.Totals(read.series(), values.with(List.of(), read.rowFilter()));
+            TotalsQuestion question =
+                    new TotalsQuestion(read.series(), values.with(List.of(), read.rowFilter()));
             new ShardTotals(shards, pass)
                     .merge(ShardSequence.all(read.sources()), question, totals);
         }

@@ -11,9 +11,9 @@ import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.QuantilePass;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.exec.ShortRead;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,12 +50,12 @@ final class ShardTotals {
                         ShardSequence.firstThenLast(all),
                         source -> !((ShardSource) source).isOutside(min, max));
         GroupTotals out = new GroupTotals(what, holding);
-        merge(ShardSequence.all(sources), new Question.Totals(series, what), out);
+        merge(ShardSequence.all(sources), new TotalsQuestion(series, what), out);
         return out;
     }
 
     /** Announces a call of {@link #merge}. */
-    void expect(ShardSequence sequence, Question.Totals ofEach) {
+    void expect(ShardSequence sequence, TotalsQuestion ofEach) {
         List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
         shards.expect(
                 stored.subList(0, Math.min(stored.size(), firstBatch(sequence))),
@@ -66,17 +66,17 @@ final class ShardTotals {
         return Math.min(sequence.first(), ShortRead.SHARDS_MAX);
     }
 
-    private Question.Totals across(List<ShardSource> stored, Question.Totals ofEach) {
-        Question.Totals counting = shards.budget().counting(ofEach);
+    private TotalsQuestion across(List<ShardSource> stored, TotalsQuestion ofEach) {
+        TotalsQuestion counting = shards.budget().counting(ofEach);
         return stored.size() > 1 ? counting.acrossShards() : counting;
     }
 
     /**
      * In the order of the shards, whichever answers first; in any where that makes no difference.
      */
-    void merge(ShardSequence sequence, Question.Totals ofEach, GroupTotals out) {
+    void merge(ShardSequence sequence, TotalsQuestion ofEach, GroupTotals out) {
         List<ShardSource> stored = Each.map(sequence.sources(), ShardSource.class::cast);
-        Question.Totals question = across(stored, ofEach);
+        TotalsQuestion question = across(stored, ofEach);
         Map<ShardSource, GroupTotals> totals = new HashMap<>();
         int done = 0;
         int batch = firstBatch(sequence);
@@ -121,7 +121,7 @@ final class ShardTotals {
     private void mergeInOrder(
             List<ShardSource> several,
             ShardSequence sequence,
-            Question.Totals question,
+            TotalsQuestion question,
             Map<ShardSource, GroupTotals> totals,
             GroupTotals out) {
         List<ShardSource> large = Each.filter(several, shard -> !totals.containsKey(shard));
@@ -148,9 +148,7 @@ final class ShardTotals {
      * @param totals gets those of the shards that answer; who is in it is not asked
      */
     private void askForLittle(
-            List<ShardSource> some,
-            Question.Totals question,
-            Map<ShardSource, GroupTotals> totals) {
+            List<ShardSource> some, TotalsQuestion question, Map<ShardSource, GroupTotals> totals) {
         boolean saves = some.size() > 1 && Iterables.any(some, shards::isElsewhere);
         if (saves || shards.prefersShortReads()) {
             shards.readLittle(

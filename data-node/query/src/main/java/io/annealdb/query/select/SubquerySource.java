@@ -14,9 +14,9 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryResult;
 import io.annealdb.query.SeriesSource;
 import io.annealdb.query.exec.PointBudget;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ReadsAhead;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.ColumnArithmetic;
 import io.annealdb.query.plan.Pushdown;
@@ -131,7 +131,7 @@ final class SubquerySource implements SeriesSource {
     }
 
     /** As {@link ExactSums#hold}; shards are asked once, however often it is run. */
-    boolean hasExactSums(MeasurementRead stored, Question.Totals question) {
+    boolean hasExactSums(MeasurementRead stored, TotalsQuestion question) {
         return exactSums.computeIfAbsent(
                 question.series(),
                 series ->

@@ -12,7 +12,7 @@ import io.annealdb.query.QueryResult;
 import io.annealdb.query.ResultSeries;
 import io.annealdb.query.ast.ShowStatement;
 import io.annealdb.query.ast.Source;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.partial.DistinctTexts;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +90,7 @@ public final class Cardinalities {
         DistinctTexts counts = new DistinctTexts(attempt);
         while (measurements.hasNext()) {
             Map.Entry<String, Long> each = measurements.next();
-            if (each.getValue() == Question.SeriesCounts.UNKNOWN) {
+            if (each.getValue() == NameQuestion.SeriesCounts.UNKNOWN) {
                 attempt.room().close();
                 return Optional.empty();
             }

@@ -9,8 +9,8 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.plan.SeriesFilter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class MeasurementNames extends AbstractIterator<String> {
         Union union = new Union();
         for (SchemaReader.Place place : places) {
             SeriesPredicate both = new SeriesPredicate.All(List.of(place.series(), series));
-            open.askMerged(place.shards(), new Question.Measurements(both, range), union::add);
+            open.askMerged(place.shards(), new NameQuestion.Measurements(both, range), union::add);
         }
         if (union.all.size() == range.max()
                 && (last == null || union.all.last().compareTo(last) < 0)) {

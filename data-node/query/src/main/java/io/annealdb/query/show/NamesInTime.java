@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.exec.Inquiry;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
@@ -40,25 +41,26 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
 
     /** Makes the question for the page that is wanted. */
     private interface Paged<T extends Page.Name<T>> {
-        Question.Names<Page<T>> of(Page.Wanted<T> wanted);
+        NameQuestion<Page<T>> of(Page.Wanted<T> wanted);
     }
 
     PagedNames.Source<SeriesKey> series(List<ShardSource> shards, SeriesPredicate where) {
-        Paged<SeriesKey> question = wanted -> new Question.Series(where, wanted);
+        Paged<SeriesKey> question = wanted -> new NameQuestion.Series(where, wanted);
         return pages(shards, List.of(question));
     }
 
     /**
      * The values of all parts together.
      *
-     * @param valuesMax as that of {@link Question.TagValues}
+     * @param valuesMax as that of {@link NameQuestion.TagValues}
      */
     PagedNames.Source<TagValue> tagValues(
             List<ShardSource> shards, List<Tagged> parts, long valuesMax) {
         List<Paged<TagValue>> questions = new ArrayList<>();
         for (Tagged part : parts) {
             questions.add(
-                    wanted -> new Question.TagValues(part.series, part.keys, wanted, valuesMax));
+                    wanted ->
+                            new NameQuestion.TagValues(part.series, part.keys, wanted, valuesMax));
         }
         return pages(shards, questions);
     }
@@ -98,7 +100,7 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
     /**
      * @param each takes parts of the union; they may overlap
      */
-    <A> void ask(List<ShardSource> shards, Question.Names<A> question, Consumer<A> each) {
+    <A> void ask(List<ShardSource> shards, NameQuestion<A> question, Consumer<A> each) {
         open.ask(inquiries(shards, question, question, each));
     }
 
@@ -108,8 +110,8 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
      */
     private <A> List<Inquiry<A>> inquiries(
             List<ShardSource> shards,
-            Question.Names<A> ofWhole,
-            Question.Names<A> ofCut,
+            NameQuestion<A> ofWhole,
+            NameQuestion<A> ofCut,
             Consumer<A> each) {
         Map<Boolean, List<ShardSource>> within =
                 shards.stream()

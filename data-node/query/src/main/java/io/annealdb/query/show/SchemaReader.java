@@ -13,9 +13,9 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.SeriesFilter;
@@ -175,7 +175,7 @@ final class SchemaReader implements AutoCloseable {
     private interface TagSource {
         void ask(
                 List<ShardSource> shards,
-                Question.TagKeys question,
+                NameQuestion.TagKeys question,
                 Consumer<SortedMap<String, SortedSet<String>>> each);
     }
 
@@ -188,7 +188,7 @@ final class SchemaReader implements AutoCloseable {
                     for (Place place : places) {
                         source.ask(
                                 place.shards,
-                                new Question.TagKeys(place.series, page.range()),
+                                new NameQuestion.TagKeys(place.series, page.range()),
                                 page::addAll);
                     }
                 });
@@ -206,7 +206,7 @@ final class SchemaReader implements AutoCloseable {
     /**
      * The values that series which match have.
      *
-     * @param valuesMax as that of {@link Question.TagValues}
+     * @param valuesMax as that of {@link NameQuestion.TagValues}
      */
     PagedNames<TagValue> tagValues(
             List<Source.Measurement> sources,
@@ -339,7 +339,7 @@ final class SchemaReader implements AutoCloseable {
                     for (Place place : places) {
                         open.askMerged(
                                 place.shards,
-                                new Question.FieldsByMeasurement(place.series, page.range()),
+                                new NameQuestion.FieldsByMeasurement(place.series, page.range()),
                                 page::addAll);
                     }
                 });

@@ -8,6 +8,7 @@ import io.annealdb.query.QueryContext;
 import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
@@ -26,7 +27,7 @@ import java.util.function.Function;
  * counts of several nodes add up where these read different {@linkplain HashSlot hash slots}.
  */
 final class SeriesCardinality {
-    private static final long UNKNOWN = Question.SeriesCounts.UNKNOWN;
+    private static final long UNKNOWN = NameQuestion.SeriesCounts.UNKNOWN;
 
     private final OpenShards open;
     private final List<Place> places;
@@ -74,7 +75,7 @@ final class SeriesCardinality {
         List<Count> counts = new ArrayList<>();
         if (isCountable()) {
             ask(
-                    series -> new Question.SeriesCount(series, true),
+                    series -> new NameQuestion.SeriesCount(series, true),
                     (sketch, slots) -> counts.add(new Count(sketch.exact(), slots)));
             counts.removeIf(count -> count.series == 0);
             long exact = counts.stream().reduce(Count::plus).map(Count::series).orElse(0L);
@@ -85,13 +86,15 @@ final class SeriesCardinality {
         SeriesSketch all = new SeriesSketch();
         for (Place place : places) {
             open.askMerged(
-                    place.shards(), new Question.SeriesCount(place.series(), false), all::merge);
+                    place.shards(),
+                    new NameQuestion.SeriesCount(place.series(), false),
+                    all::merge);
         }
         return all.estimate();
     }
 
     /**
-     * Exact counts, some of which may be {@link Question.SeriesCounts#UNKNOWN}; empty if nodes
+     * Exact counts, some of which may be {@link NameQuestion.SeriesCounts#UNKNOWN}; empty if nodes
      * cannot count.
      */
     Optional<Iterator<Map.Entry<String, Long>>> byMeasurement(QueryContext context) {
@@ -109,7 +112,7 @@ final class SeriesCardinality {
 
     private void fill(MeasurementPage<Count> page) {
         ask(
-                series -> new Question.SeriesCounts(series, page.range()),
+                series -> new NameQuestion.SeriesCounts(series, page.range()),
                 (counts, slots) ->
                         counts.forEach((name, count) -> page.add(name, new Count(count, slots))));
     }
@@ -120,7 +123,7 @@ final class SeriesCardinality {
 
     /** Asks all parts in one round trip. */
     private <A> void ask(
-            Function<SeriesPredicate, Question.Names<A>> question, BiConsumer<A, BitSet> each) {
+            Function<SeriesPredicate, NameQuestion<A>> question, BiConsumer<A, BitSet> each) {
         List<Inquiry<A>> inquiries = new ArrayList<>();
         for (Part part : parts) {
             inquiries.add(

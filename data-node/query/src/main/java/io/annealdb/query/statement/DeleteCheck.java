@@ -9,8 +9,8 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.ast.DeletingStatement;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.exec.MeasurementPages;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.TimeSplit;
@@ -67,7 +67,7 @@ public final class DeleteCheck {
                         page ->
                                 open.ask(
                                         held,
-                                        new Question.FieldsByMeasurement(series, page.range()),
+                                        new NameQuestion.FieldsByMeasurement(series, page.range()),
                                         (shard, fields) -> {
                                             check(shard, fields.values(), condition);
                                             page.addAll(fields);

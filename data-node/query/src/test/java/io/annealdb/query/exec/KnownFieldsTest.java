@@ -26,7 +26,7 @@ class KnownFieldsTest {
     private void note(String measurement, int shards, int fields) {
         KnownFields.OfMeasurement noted = known.of(measurement);
         for (int shard = 1; shard <= shards; shard++) {
-            noted.note(shard, new Question.Fields(measurement), fields(fields));
+            noted.note(shard, new ColumnQuestion.Fields(measurement), fields(fields));
         }
         noted.keep();
     }
@@ -51,7 +51,7 @@ class KnownFieldsTest {
                         return plain.entrySet();
                     }
                 };
-        Question.Fields question = new Question.Fields("m");
+        ColumnQuestion.Fields question = new ColumnQuestion.Fields("m");
         KnownFields.OfMeasurement noted = known.of("m");
         List.of(1, 2).forEach(shard -> noted.note(shard, question, counting));
         reads[0] = 0;

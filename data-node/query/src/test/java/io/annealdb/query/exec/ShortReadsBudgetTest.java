@@ -83,9 +83,11 @@ class ShortReadsBudgetTest {
     }
 
     private static boolean hasTotals(ShardContent shard, Aggregation what, Allowance allowance) {
-        Question.Totals question = new Question.Totals(ALL, what);
+        TotalsQuestion question = new TotalsQuestion(ALL, what);
         return ShortReads.totals(
-                        shard, new Question.Planned("", question, allowance), Question.Means.ALONE)
+                        shard,
+                        new ColumnQuestion.Planned("", question, allowance),
+                        Question.Means.ALONE)
                 .isPresent();
     }
 

@@ -20,6 +20,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.annealdb.repair.job.ShardCertificate;
 import io.annealdb.storage.DamagedException;
@@ -122,7 +123,7 @@ public final class LocalReads implements ShardReads {
 
     @Override
     public <A> Optional<Union<A>> askMerged(
-            List<ShardId> ids, Question.Names<A> question, Runnable progress) {
+            List<ShardId> ids, NameQuestion<A> question, Runnable progress) {
         List<ShardId> whole = Each.filter(ids, this::isWhole);
         if (whole.size() < 2) {
             return Optional.empty();

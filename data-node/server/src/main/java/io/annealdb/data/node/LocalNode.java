@@ -26,7 +26,9 @@ import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.proto.PendingWritesReply;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.HopMonitor;
@@ -123,7 +125,7 @@ final class LocalNode implements NodeCalls {
 
     @Override
     public <A> Optional<Union<A>> askMerged(
-            List<ShardId> shards, Question.Names<A> question, Runnable progress) {
+            List<ShardId> shards, NameQuestion<A> question, Runnable progress) {
         String name = question.getClass().getSimpleName();
         try (RunningQuery read = queries.serve(name + " of several shards for a peer")) {
             return reads.askMerged(
@@ -137,7 +139,7 @@ final class LocalNode implements NodeCalls {
     }
 
     private static Optional<GroupTotals> totals(Object answer) {
-        if (answer instanceof Question.PlannedTotals planned) {
+        if (answer instanceof ColumnQuestion.PlannedTotals planned) {
             return planned.totals();
         }
         return answer instanceof GroupTotals totals ? Optional.of(totals) : Optional.empty();

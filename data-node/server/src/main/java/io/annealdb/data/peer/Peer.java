@@ -7,6 +7,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
@@ -130,7 +131,7 @@ public interface Peer extends ShardReads {
      *
      * @return empty if the shards have to be asked one by one
      */
-    default Optional<Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+    default Optional<Batch> sendBatch(List<ShardId> inOrder, TotalsQuestion question) {
         return Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package io.annealdb.data.peer;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public interface ShardReads {
      * @param progress called as the work goes on; ends it by throwing
      */
     default <A> Optional<Union<A>> askMerged(
-            List<ShardId> shards, Question.Names<A> question, Runnable progress) {
+            List<ShardId> shards, NameQuestion<A> question, Runnable progress) {
         return Optional.empty();
     }
 

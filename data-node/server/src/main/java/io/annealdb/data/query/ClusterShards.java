@@ -20,9 +20,9 @@ import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.Prefetch;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +125,7 @@ final class ClusterShards {
         }
 
         @Override
-        public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+        public Prefetch prefetch(List<ShardSource> inOrder, TotalsQuestion question) {
             return prefetch(inOrder, (peer, ids) -> peer.sendBatch(ids, question));
         }
 

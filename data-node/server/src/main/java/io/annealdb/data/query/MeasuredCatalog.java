@@ -5,9 +5,9 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
 import io.annealdb.query.exec.Prefetch;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -67,7 +67,7 @@ final class MeasuredCatalog implements ShardCatalog {
     }
 
     @Override
-    public Prefetch prefetch(List<ShardSource> inOrder, Question.Totals question) {
+    public Prefetch prefetch(List<ShardSource> inOrder, TotalsQuestion question) {
         return catalog.prefetch(sources(inOrder), question);
     }
 

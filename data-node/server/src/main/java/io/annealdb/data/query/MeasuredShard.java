@@ -4,6 +4,7 @@ import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.OpenScan;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Question;
@@ -86,9 +87,11 @@ final class MeasuredShard implements ShardSource {
     void answered(Object answer, Duration after) {
         time = time.plus(after);
         if (answer instanceof GroupTotals
-                || answer instanceof Question.PlannedTotals sums && sums.totals().isPresent()) {
+                || answer instanceof ColumnQuestion.PlannedTotals sums
+                        && sums.totals().isPresent()) {
             totals++;
-        } else if (answer instanceof Question.PlannedRows planned && planned.rows().isPresent()) {
+        } else if (answer instanceof ColumnQuestion.PlannedRows planned
+                && planned.rows().isPresent()) {
             scans++;
             planned.rows().get().forEach(run -> rows += run.size());
         }

@@ -3,6 +3,7 @@ package io.annealdb.data.query;
 import io.annealdb.data.peer.Peer;
 import io.annealdb.data.peer.PeerException;
 import io.annealdb.points.ShardId;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
@@ -100,7 +101,8 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
         List<ShardId> shards = List.copyOf(open.keySet());
         boolean together = shards.size() > 1;
         boolean planned =
-                question instanceof Question.Planned || question instanceof Question.PlannedScan;
+                question instanceof ColumnQuestion.Planned
+                        || question instanceof ColumnQuestion.PlannedScan;
         if (together || planned) {
             peer.ask(shards, question, this);
             return;

@@ -14,7 +14,7 @@ import io.annealdb.points.NodeId;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.time.Scheduler;
 import io.annealdb.proto.Envelope;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.wire.Channels;
 import io.annealdb.wire.Identity;
 import io.annealdb.wire.TransportSecurity;
@@ -84,7 +84,7 @@ final class ExampleWay implements Peers, Closeable {
     private void connect() {
         Peer there = peer(Example.PEER);
         List<ShardId> shard = List.of(new ShardId(2));
-        Question.Fields question = new Question.Fields("load");
+        ColumnQuestion.Fields question = new ColumnQuestion.Fields("load");
         List<Peer.Sent<Map<String, Set<FieldType>>>> atOnce = new ArrayList<>();
         for (int call = 0; call < 2 * CONNECTIONS; call++) {
             there.send(shard, question).ifPresent(atOnce::add);

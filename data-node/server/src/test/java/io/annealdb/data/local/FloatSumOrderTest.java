@@ -16,6 +16,7 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.CallRun;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -93,8 +94,8 @@ class FloatSumOrderTest {
 
     private double sum(boolean ascending) throws IOException {
         ReadTimes times = new ReadTimes(0, ROWS, TimeBuckets.NONE, ascending, 0);
-        Question.Totals question =
-                new Question.Totals(
+        TotalsQuestion question =
+                new TotalsQuestion(
                         new SeriesPredicate.MeasurementIs("cpu"),
                         new Aggregation(List.of(), List.of(SUM), times));
         try (ShardView view = shard.view();

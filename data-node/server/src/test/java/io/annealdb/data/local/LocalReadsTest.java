@@ -15,7 +15,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.query.Holding;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.storage.EngineOptions;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.engine.LocalEngine;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class LocalReadsTest {
     private static final NodeId SELF = new NodeId(1);
     private static final ShardId SHARD = new ShardId(5);
-    private static final Question.Fields FIELDS = new Question.Fields("cpu");
+    private static final ColumnQuestion.Fields FIELDS = new ColumnQuestion.Fields("cpu");
 
     private final StepScheduler time = new StepScheduler(Instant.EPOCH);
     private final SimulatedDirectory disk = new SimulatedDirectory(new Random(1));

@@ -21,7 +21,8 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.regex.TextPattern;
 import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -239,7 +240,7 @@ class RenewableScanTest {
                         () ->
                                 reads.ask(
                                         SHARD,
-                                        new Question.Measurements(search),
+                                        new NameQuestion.Measurements(search),
                                         false,
                                         bytes -> killed.run()))
                 .isInstanceOf(CancellationException.class);
@@ -261,7 +262,7 @@ class RenewableScanTest {
 
         reads.ask(
                         SHARD,
-                        new Question.Totals(new SeriesPredicate.MeasurementIs("many"), what),
+                        new TotalsQuestion(new SeriesPredicate.MeasurementIs("many"), what),
                         false,
                         bytes -> checks.incrementAndGet())
                 .close();

@@ -9,7 +9,7 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardId;
 import io.annealdb.proto.DebtProto;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.StorageLimits;
@@ -47,7 +47,8 @@ class FullDiskTest {
     }
 
     private int seriesReadAt(int number) {
-        Question.Series every = new Question.Series(new SeriesPredicate.Every(), Page.Wanted.all());
+        NameQuestion.Series every =
+                new NameQuestion.Series(new SeriesPredicate.Every(), Page.Wanted.all());
         return cluster.node(number).calls().ask(new ShardId(1), every, false).names().size();
     }
 

@@ -9,7 +9,7 @@ import io.annealdb.data.peer.Peer;
 import io.annealdb.data.write.Consistency;
 import io.annealdb.data.write.WriteOutcome;
 import io.annealdb.points.ShardId;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplayAtStartTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String COUNT = "SELECT count(v) FROM m";
-    private static final Question.Fields FIELDS = new Question.Fields("m");
+    private static final ColumnQuestion.Fields FIELDS = new ColumnQuestion.Fields("m");
 
     @TempDir private Path root;
 

@@ -26,7 +26,7 @@ import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.proto.CertificateProto;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.job.HopReport;
@@ -56,8 +56,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a coordinator asks of owners so that they settle; docs/decisions/0005-settling.md. */
 class SettlingTest {
-    private static final Question.Measurements MEASUREMENTS =
-            new Question.Measurements(new SeriesPredicate.Every());
+    private static final NameQuestion.Measurements MEASUREMENTS =
+            new NameQuestion.Measurements(new SeriesPredicate.Every());
     private static final long T0 = 1_700_000_000_000_000_000L;
     private static final ShardId SHARD = new ShardId(1);
 

@@ -15,7 +15,8 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TimeRange;
 import io.annealdb.query.QueryException;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.NameQuestion;
 import io.grpc.Context;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ class FailoverShardSourceTest {
 
     /** With an owner that has answered. */
     private static FailoverShardSource settled(FailoverShardSource source) {
-        source.ask(new Question.Fields(""));
+        source.ask(new ColumnQuestion.Fields(""));
         return source;
     }
 
@@ -121,7 +122,7 @@ class FailoverShardSourceTest {
         ShardReadings readings = readings(true);
         FailoverShardSource source = settled(source(readings));
         assertThat(source.series(EVERY)).hasSize(3);
-        assertThat(source.ask(new Question.Measurements(EVERY))).containsExactly("m", "n");
+        assertThat(source.ask(new NameQuestion.Measurements(EVERY))).containsExactly("m", "n");
         assertThat(readings.incomplete()).isEmpty();
         assertThat(second.calls + third.calls).isZero();
     }

@@ -17,6 +17,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TagValue;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -170,7 +171,7 @@ final class FakeCopy implements ShardReads {
     @Override
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
         check(asItIs);
-        if (question instanceof Question.PlannedScan planned
+        if (question instanceof ColumnQuestion.PlannedScan planned
                 && planned.scan().progress().isPresent()) {
             limitedAcross.add(shard);
         }

@@ -73,7 +73,7 @@ import io.annealdb.proto.WhisperProto;
 import io.annealdb.proto.WriteReply;
 import io.annealdb.proto.WriteRequest;
 import io.annealdb.query.exec.GroupTotals;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.owner.RootsQuestion;
 import io.annealdb.storage.PinnedFiles;
@@ -187,7 +187,7 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     }
 
     private Function<ShardId, GroupTotals> totals(TotalsRequest request, Runnable checkpoint) {
-        Question.Totals question = ReadMessages.decode(request);
+        TotalsQuestion question = ReadMessages.decode(request);
         return shard -> {
             checkpoint.run(); // shards without such series pass no other
             return node.ask(shard, question, request.getAsItIs(), bytes -> checkpoint.run());

@@ -45,6 +45,7 @@ import io.annealdb.proto.WriteReply;
 import io.annealdb.proto.WriteRequest;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.compare.PushSession;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
@@ -344,7 +345,7 @@ final class GrpcPeer implements Peer {
     }
 
     @Override
-    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, Question.Totals question) {
+    public Optional<Peer.Batch> sendBatch(List<ShardId> inOrder, TotalsQuestion question) {
         return RemoteBatch.send(this, inOrder, question);
     }
 

@@ -9,7 +9,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.line.ColumnLines;
 import io.annealdb.points.line.LineBuffer;
 import io.annealdb.proto.ExportLinesRequest;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,7 +42,7 @@ final class LineRuns implements Iterator<byte[]>, AutoCloseable {
         SortedMap<String, Map<String, Set<FieldType>>> all =
                 node.ask(
                         shard,
-                        new Question.FieldsByMeasurement(new SeriesPredicate.Every()),
+                        new NameQuestion.FieldsByMeasurement(new SeriesPredicate.Every()),
                         false);
         if (request.getMeasurementsCount() > 0) {
             all.keySet().retainAll(request.getMeasurementsList());

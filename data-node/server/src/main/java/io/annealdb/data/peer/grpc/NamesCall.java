@@ -6,8 +6,9 @@ import io.annealdb.points.ShardId;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.ShardNames;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.ColumnQuestion.MeasurementColumns;
 import io.annealdb.query.exec.Question;
-import io.annealdb.query.exec.Question.MeasurementColumns;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ final class NamesCall<A> {
     NamesCall(List<ShardId> shards, Question<A> question, ReceivedFields received) {
         this.question = question;
         this.sets =
-                question instanceof Question.OfColumns<A> asked && !asked.measurement().isEmpty()
+                question instanceof ColumnQuestion<A> asked && !asked.measurement().isEmpty()
                         ? Optional.of(received.callAbout(asked.measurement()))
                         : Optional.empty();
         NamesOfShardsRequest.Builder out = QuestionMessages.encode(shards, question);
@@ -65,7 +66,7 @@ final class NamesCall<A> {
     }
 
     private A withFields(A sent, long number) {
-        if (number == 0 || sets.isEmpty() || !(question instanceof Question.OfColumns<A> asked)) {
+        if (number == 0 || sets.isEmpty() || !(question instanceof ColumnQuestion<A> asked)) {
             return sent;
         }
         MeasurementColumns listed = asked.columns(sent);

@@ -10,7 +10,7 @@ import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.TagNames;
 import io.annealdb.proto.TagValuesQuestion;
 import io.annealdb.query.exec.FirstGroups;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class PageMessages {
     private PageMessages() {}
 
-    static void encode(Question.TagValues question, NamesRequest.Builder out) {
+    static void encode(NameQuestion.TagValues question, NamesRequest.Builder out) {
         out.setTagValues(
                         TagValuesQuestion.newBuilder()
                                 .setSeries(ReadMessages.encode(question.where()))
@@ -39,9 +39,9 @@ final class PageMessages {
         }
     }
 
-    static Question.TagValues tagValues(NamesRequest request) {
+    static NameQuestion.TagValues tagValues(NamesRequest request) {
         long valuesMax = request.getTagValues().getValuesMax();
-        return new Question.TagValues(
+        return new NameQuestion.TagValues(
                 ReadMessages.predicate(request.getTagValues().getSeries()),
                 Set.copyOf(request.getTagValues().getKeysList()),
                 wanted(
@@ -62,7 +62,7 @@ final class PageMessages {
         out.setMore(values.more());
     }
 
-    static Page<TagValue> decodeValues(Question.TagValues question, List<NamesReply> parts) {
+    static Page<TagValue> decodeValues(NameQuestion.TagValues question, List<NamesReply> parts) {
         return page(
                 question.wanted(),
                 parts,
@@ -75,7 +75,7 @@ final class PageMessages {
                 .toList();
     }
 
-    static void encode(Question.Series question, NamesRequest.Builder out) {
+    static void encode(NameQuestion.Series question, NamesRequest.Builder out) {
         out.setSeries(ReadMessages.encode(question.where()))
                 .setBytesMax(question.wanted().bytesMax());
         SeriesKey after = question.wanted().after();
@@ -90,9 +90,9 @@ final class PageMessages {
                                         .setCount(groups.count()));
     }
 
-    static Question.Series series(NamesRequest request) {
+    static NameQuestion.Series series(NamesRequest request) {
         ByteString after = request.getAfterSeries();
-        return new Question.Series(
+        return new NameQuestion.Series(
                 ReadMessages.predicate(request.getSeries()),
                 wanted(request, after.isEmpty() ? null : key(after)),
                 request.hasFirstGroups()
@@ -110,7 +110,7 @@ final class PageMessages {
         out.setMore(series.more());
     }
 
-    static Page<SeriesKey> decodeSeries(Question.Series question, List<NamesReply> parts) {
+    static Page<SeriesKey> decodeSeries(NameQuestion.Series question, List<NamesReply> parts) {
         return page(
                 question.wanted(),
                 parts,

@@ -21,8 +21,11 @@ import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShortAnswer;
 import io.annealdb.proto.ShortQuestion;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,24 +60,26 @@ final class PeerQuestions {
         if (question instanceof Question.Merged<A> merged) {
             return ask(shard, merged.names(), asItIs, holding);
         }
-        if (question instanceof Question.Totals totals) {
+        if (question instanceof TotalsQuestion totals) {
             return (A) totals(shard, totals, asItIs, holding);
         }
-        if (question instanceof Question.FieldsByMeasurement fields) {
+        if (question instanceof NameQuestion.FieldsByMeasurement fields) {
             return (A) fields(shard, fields, asItIs);
         }
-        if (question instanceof Question.Planned planned) {
+        if (question instanceof ColumnQuestion.Planned planned) {
             return (A)
-                    new Question.PlannedTotals(
+                    new ColumnQuestion.PlannedTotals(
                             columns(shard, planned, asItIs).fields(), Optional.empty());
         }
-        if (question instanceof Question.PlannedScan planned) {
-            return (A) new Question.PlannedRows(columns(shard, planned, asItIs), Optional.empty());
+        if (question instanceof ColumnQuestion.PlannedScan planned) {
+            return (A)
+                    new ColumnQuestion.PlannedRows(
+                            columns(shard, planned, asItIs), Optional.empty());
         }
-        if (question instanceof Question.Columns columns) {
+        if (question instanceof ColumnQuestion.Columns columns) {
             return (A) columns(shard, columns.measurement(), asItIs);
         }
-        if (question instanceof Question.SeriesCount count) {
+        if (question instanceof NameQuestion.SeriesCount count) {
             return (A) count(shard, count, asItIs);
         }
         if (question instanceof Question.InTime<A> inTime) {
@@ -92,16 +97,16 @@ final class PeerQuestions {
         return QuestionMessages.decodeAnswer(question, List.of(reply));
     }
 
-    private Question.MeasurementColumns columns(
-            ShardId shard, Question.OfColumns<?> planned, boolean asItIs) {
+    private ColumnQuestion.MeasurementColumns columns(
+            ShardId shard, ColumnQuestion<?> planned, boolean asItIs) {
         String measurement = planned.measurement();
         if (planned.tags()) {
             return columns(shard, measurement, asItIs);
         }
-        return Question.MeasurementColumns.of(
+        return ColumnQuestion.MeasurementColumns.of(
                 measurement.isEmpty()
                         ? Map.of()
-                        : ask(shard, new Question.Fields(measurement), asItIs));
+                        : ask(shard, new ColumnQuestion.Fields(measurement), asItIs));
     }
 
     /** A peer of an earlier release does not know the question: its rows tell the names. */
@@ -117,7 +122,10 @@ final class PeerQuestions {
                 .answer(
                         new ScannedNames(
                                 where ->
-                                        ask(shard, new Question.FieldsByMeasurement(where), asItIs),
+                                        ask(
+                                                shard,
+                                                new NameQuestion.FieldsByMeasurement(where),
+                                                asItIs),
                                 (scan, each) -> {
                                     try (ColumnStream rows = peer.scan(shard, scan, asItIs)) {
                                         rows.forEachRemaining(each);
@@ -128,34 +136,38 @@ final class PeerQuestions {
     }
 
     /** In the two questions that peers of all releases know. */
-    private Question.MeasurementColumns columns(ShardId shard, String measurement, boolean asItIs) {
+    private ColumnQuestion.MeasurementColumns columns(
+            ShardId shard, String measurement, boolean asItIs) {
         SeriesPredicate series = new SeriesPredicate.MeasurementIs(measurement);
-        return Question.MeasurementColumns.of(
-                ask(shard, new Question.Fields(measurement), asItIs),
-                ask(shard, new Question.TagKeys(series), asItIs));
+        return ColumnQuestion.MeasurementColumns.of(
+                ask(shard, new ColumnQuestion.Fields(measurement), asItIs),
+                ask(shard, new NameQuestion.TagKeys(series), asItIs));
     }
 
     /** A peer of an earlier release does not know the question: it is asked for one by one. */
     private SortedMap<String, Map<String, Set<FieldType>>> fields(
-            ShardId shard, Question.FieldsByMeasurement question, boolean asItIs) {
+            ShardId shard, NameQuestion.FieldsByMeasurement question, boolean asItIs) {
         OneAnswer<SortedMap<String, Map<String, Set<FieldType>>>> answer = new OneAnswer<>();
         if (!asItIs && askTogether(List.of(shard), question, answer)) {
             return answer.get();
         }
         return NameSource.fieldsOf(
-                ask(shard, new Question.Measurements(question.where(), question.range()), asItIs),
+                ask(
+                        shard,
+                        new NameQuestion.Measurements(question.where(), question.range()),
+                        asItIs),
                 question.range(),
-                name -> ask(shard, new Question.Fields(name), asItIs));
+                name -> ask(shard, new ColumnQuestion.Fields(name), asItIs));
     }
 
     /** A peer of an earlier release gives the series themselves. */
-    private SeriesSketch count(ShardId shard, Question.SeriesCount question, boolean asItIs) {
+    private SeriesSketch count(ShardId shard, NameQuestion.SeriesCount question, boolean asItIs) {
         OneAnswer<SeriesSketch> answer = new OneAnswer<>();
         if (!asItIs && askTogether(List.of(shard), question, answer)) {
             return answer.get();
         }
         return SeriesSketch.of(
-                wanted -> ask(shard, new Question.Series(question.where(), wanted), asItIs));
+                wanted -> ask(shard, new NameQuestion.Series(question.where(), wanted), asItIs));
     }
 
     private static final class OneAnswer<A> implements Answers<A> {
@@ -187,21 +199,21 @@ final class PeerQuestions {
      */
     @SuppressWarnings("unchecked") // planned totals are what is asked for then
     <A> boolean askAtOnce(List<ShardId> shards, Question<A> question, Answers<A> answers) {
-        return question instanceof Question.Planned planned
-                ? askPlanned(shards, planned, (Answers<Question.PlannedTotals>) answers)
+        return question instanceof ColumnQuestion.Planned planned
+                ? askPlanned(shards, planned, (Answers<ColumnQuestion.PlannedTotals>) answers)
                 : (!asksForColumns(question) || shortCalls.areTaken())
                         && askTogether(shards, question, answers);
     }
 
     /** Peers know that question since they take short calls. */
     private static boolean asksForColumns(Question<?> question) {
-        return question instanceof Question.Columns
-                || question instanceof Question.PlannedScan planned && planned.tags();
+        return question instanceof ColumnQuestion.Columns
+                || question instanceof ColumnQuestion.PlannedScan planned && planned.tags();
     }
 
     /** Has a connection for short calls at hand: opens one, or keeps one from going idle. */
     void keepConnected() {
-        send(List.of(), new Question.Fields(""))
+        send(List.of(), new ColumnQuestion.Fields(""))
                 .ifPresent(
                         sent -> {
                             try (sent) {
@@ -222,10 +234,10 @@ final class PeerQuestions {
             List<ShardId> shards,
             Question<A> question,
             Function<byte[], Optional<ShortCalls.Sent>> call) {
-        if (question instanceof Question.Planned planned) {
+        if (question instanceof ColumnQuestion.Planned planned) {
             PlannedCall totals = new PlannedCall(shards, planned, fields);
             ShortQuestion message = ShortQuestion.newBuilder().setPlanned(totals.request()).build();
-            BiConsumer<ShortAnswer, Answers<Question.PlannedTotals>> reading =
+            BiConsumer<ShortAnswer, Answers<ColumnQuestion.PlannedTotals>> reading =
                     (answer, answers) -> totals.take(answer.getPlanned(), node, answers);
             return call.apply(message.toByteArray())
                     .map(
@@ -255,8 +267,8 @@ final class PeerQuestions {
      */
     private boolean askPlanned(
             List<ShardId> shards,
-            Question.Planned question,
-            Answers<Question.PlannedTotals> answers) {
+            ColumnQuestion.Planned question,
+            Answers<ColumnQuestion.PlannedTotals> answers) {
         PlannedCall call = new PlannedCall(shards, question, fields);
         PlannedReply reply;
         try {
@@ -296,7 +308,7 @@ final class PeerQuestions {
     }
 
     private GroupTotals totals(
-            ShardId shard, Question.Totals question, boolean asItIs, Holding holding) {
+            ShardId shard, TotalsQuestion question, boolean asItIs, Holding holding) {
         try (RemoteScan parts =
                 RemoteScan.start(
                         node, peer.channel(), ReadMessages.encode(shard, question, asItIs))) {
@@ -311,7 +323,7 @@ final class PeerQuestions {
 
     /** For a peer of an earlier release, or a shard with too many different values. */
     static GroupTotals totalsOfRows(
-            Peer peer, ShardId shard, Question.Totals question, boolean asItIs, Holding holding) {
+            Peer peer, ShardId shard, TotalsQuestion question, boolean asItIs, Holding holding) {
         try (ColumnStream rows = peer.scan(shard, question.scan(), asItIs)) {
             return question.of(rows, holding);
         }

@@ -7,7 +7,7 @@ import io.annealdb.points.ShardId;
 import io.annealdb.proto.PlannedReply;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardTotals;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,14 +15,14 @@ import java.util.Set;
 
 /** A planned question to one peer, as a message, and what is made of the reply. */
 final class PlannedCall {
-    private final Question.Planned question;
+    private final ColumnQuestion.Planned question;
     private final ReceivedFields.Call sets;
     private final PlannedRequest request;
 
     /**
      * @param received the fields that this peer has sent
      */
-    PlannedCall(List<ShardId> shards, Question.Planned question, ReceivedFields received) {
+    PlannedCall(List<ShardId> shards, ColumnQuestion.Planned question, ReceivedFields received) {
         this.question = question;
         this.sets = received.callAbout(question.measurement());
         PlannedRequest.Builder out = PlannedMessages.encode(shards, question);
@@ -34,14 +34,14 @@ final class PlannedCall {
         return request;
     }
 
-    void take(PlannedReply reply, NodeId node, Peer.Answers<Question.PlannedTotals> answers) {
+    void take(PlannedReply reply, NodeId node, Peer.Answers<ColumnQuestion.PlannedTotals> answers) {
         boolean understood = reply.getExtended() == request.hasExtendedTotals();
         for (ShardTotals each : reply.getShardsList()) {
             ShardId shard = new ShardId(each.getShardId());
             if (each.getFailure() == 0) {
                 answers.answered(
                         shard,
-                        new Question.PlannedTotals(
+                        new ColumnQuestion.PlannedTotals(
                                 fields(each),
                                 understood
                                         ? PlannedMessages.decode(question, each)

@@ -11,8 +11,9 @@ import io.annealdb.proto.ShardTotals;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Allowance;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.GroupTotals;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -24,8 +25,8 @@ import java.util.Optional;
 /** What little the rows of some shards come to, as messages. */
 final class PlannedMessages {
     /** What a peer of an earlier release reads in place of an aggregation that it would reject. */
-    private static final Question.Totals OF_NO_SERIES =
-            new Question.Totals(
+    private static final TotalsQuestion OF_NO_SERIES =
+            new TotalsQuestion(
                     new SeriesPredicate.Not(new SeriesPredicate.Every()),
                     new Aggregation(
                             List.of(),
@@ -41,7 +42,7 @@ final class PlannedMessages {
     private PlannedMessages() {}
 
     /** Without the shards. */
-    static PlannedRequest.Builder encode(List<ShardId> shards, Question.Planned question) {
+    static PlannedRequest.Builder encode(List<ShardId> shards, ColumnQuestion.Planned question) {
         PlannedRequest.Builder out =
                 PlannedRequest.newBuilder()
                         .setMeasurement(question.measurement())
@@ -53,10 +54,10 @@ final class PlannedMessages {
                         .setExtendedTotals(totals);
     }
 
-    static Question.Planned decode(PlannedRequest request) {
+    static ColumnQuestion.Planned decode(PlannedRequest request) {
         TotalsRequest totals =
                 request.hasExtendedTotals() ? request.getExtendedTotals() : request.getTotals();
-        return new Question.Planned(
+        return new ColumnQuestion.Planned(
                 request.getMeasurement(),
                 ReadMessages.decode(totals),
                 request.hasRead() ? allowance(request.getRead()) : new Allowance());
@@ -76,7 +77,7 @@ final class PlannedMessages {
     }
 
     /** The answer of a shard, without its fields; its totals are given back. */
-    static ShardTotals.Builder encode(Question.PlannedTotals answer) {
+    static ShardTotals.Builder encode(ColumnQuestion.PlannedTotals answer) {
         Optional<List<ByteString>> parts = answer.totals().flatMap(PlannedMessages::parts);
         return ShardTotals.newBuilder()
                 .setMore(parts.isEmpty())
@@ -102,7 +103,7 @@ final class PlannedMessages {
     }
 
     /** Empty if they have to be asked for alone. */
-    static Optional<GroupTotals> decode(Question.Planned question, ShardTotals sent) {
+    static Optional<GroupTotals> decode(ColumnQuestion.Planned question, ShardTotals sent) {
         if (sent.getMore()) {
             return Optional.empty();
         }

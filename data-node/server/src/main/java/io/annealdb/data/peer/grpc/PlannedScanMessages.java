@@ -8,7 +8,7 @@ import io.annealdb.points.codec.ColumnsCodec;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.query.exec.Allowance;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
 final class PlannedScanMessages {
     private PlannedScanMessages() {}
 
-    static void encode(Question.PlannedScan question, NamesRequest.Builder out) {
+    static void encode(ColumnQuestion.PlannedScan question, NamesRequest.Builder out) {
         if (question.tags()) {
             out.setColumnsOf(question.measurement());
         } else {
@@ -30,9 +30,9 @@ final class PlannedScanMessages {
         out.setRead(PlannedMessages.encode(question.allowance()));
     }
 
-    static Question.PlannedScan decode(NamesRequest request) {
+    static ColumnQuestion.PlannedScan decode(NamesRequest request) {
         boolean tags = request.hasColumnsOf();
-        return new Question.PlannedScan(
+        return new ColumnQuestion.PlannedScan(
                 tags ? request.getColumnsOf() : request.getFieldsOf(),
                 tags,
                 ReadMessages.decode(request.getFewRows()),

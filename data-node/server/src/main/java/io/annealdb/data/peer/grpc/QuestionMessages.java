@@ -19,6 +19,8 @@ import io.annealdb.proto.NamesRequest.QuestionCase;
 import io.annealdb.proto.ScanCostProto;
 import io.annealdb.proto.SeriesSketchProto;
 import io.annealdb.proto.TagNames;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,22 +59,22 @@ final class QuestionMessages {
 
     private static final List<Form<?, ?>> FORMS =
             List.of(
-                    new Form<Question.Measurements, SortedSet<String>>(
-                            Question.Measurements.class,
+                    new Form<NameQuestion.Measurements, SortedSet<String>>(
+                            NameQuestion.Measurements.class,
                             QuestionCase.MEASUREMENTS,
                             false,
                             (question, out) ->
                                     encode(question.range(), out)
                                             .setMeasurements(ReadMessages.encode(question.where())),
                             request ->
-                                    new Question.Measurements(
+                                    new NameQuestion.Measurements(
                                             ReadMessages.predicate(request.getMeasurements()),
                                             range(request)),
                             (names, out) -> out.addAllMeasurements(names),
                             (question, parts) ->
                                     ImmutableSortedSet.copyOf(parts.get(0).getMeasurementsList())),
-                    new Form<Question.SeriesCounts, SortedMap<String, Long>>(
-                            Question.SeriesCounts.class,
+                    new Form<NameQuestion.SeriesCounts, SortedMap<String, Long>>(
+                            NameQuestion.SeriesCounts.class,
                             null,
                             false,
                             (question, out) ->
@@ -84,53 +86,53 @@ final class QuestionMessages {
                                     out.addAllMeasurements(counts.keySet())
                                             .addAllSeriesCounts(counts.values()),
                             (question, parts) -> seriesCounts(parts.get(0))),
-                    new Form<Question.TagKeys, SortedMap<String, SortedSet<String>>>(
-                            Question.TagKeys.class,
+                    new Form<NameQuestion.TagKeys, SortedMap<String, SortedSet<String>>>(
+                            NameQuestion.TagKeys.class,
                             QuestionCase.TAG_KEYS,
                             false,
                             (question, out) ->
                                     encode(question.range(), out)
                                             .setTagKeys(ReadMessages.encode(question.where())),
                             request ->
-                                    new Question.TagKeys(
+                                    new NameQuestion.TagKeys(
                                             ReadMessages.predicate(request.getTagKeys()),
                                             range(request)),
                             QuestionMessages::encodeTags,
                             (question, parts) -> tags(parts.get(0))),
-                    new Form<Question.TagValues, Page<TagValue>>(
-                            Question.TagValues.class,
+                    new Form<NameQuestion.TagValues, Page<TagValue>>(
+                            NameQuestion.TagValues.class,
                             QuestionCase.TAG_VALUES,
                             true,
                             PageMessages::encode,
                             PageMessages::tagValues,
                             PageMessages::encodeValues,
                             PageMessages::decodeValues),
-                    new Form<Question.Series, Page<SeriesKey>>(
-                            Question.Series.class,
+                    new Form<NameQuestion.Series, Page<SeriesKey>>(
+                            NameQuestion.Series.class,
                             QuestionCase.SERIES,
                             true,
                             PageMessages::encode,
                             PageMessages::series,
                             PageMessages::encodeSeries,
                             PageMessages::decodeSeries),
-                    new Form<Question.Fields, Map<String, Set<FieldType>>>(
-                            Question.Fields.class,
+                    new Form<ColumnQuestion.Fields, Map<String, Set<FieldType>>>(
+                            ColumnQuestion.Fields.class,
                             QuestionCase.FIELDS_OF,
                             false,
                             (question, out) -> out.setFieldsOf(question.measurement()),
-                            request -> new Question.Fields(request.getFieldsOf()),
+                            request -> new ColumnQuestion.Fields(request.getFieldsOf()),
                             (fields, out) -> out.addAllFields(encode(fields)),
                             (question, parts) -> decode(parts.get(0).getFieldsList())),
-                    new Form<Question.Columns, Question.MeasurementColumns>(
-                            Question.Columns.class,
+                    new Form<ColumnQuestion.Columns, ColumnQuestion.MeasurementColumns>(
+                            ColumnQuestion.Columns.class,
                             QuestionCase.COLUMNS_OF,
                             false,
                             (question, out) -> out.setColumnsOf(question.measurement()),
-                            request -> new Question.Columns(request.getColumnsOf()),
+                            request -> new ColumnQuestion.Columns(request.getColumnsOf()),
                             QuestionMessages::encodeColumns,
                             (question, parts) -> columns(parts.get(0))),
-                    new Form<Question.PlannedScan, Question.PlannedRows>(
-                            Question.PlannedScan.class,
+                    new Form<ColumnQuestion.PlannedScan, ColumnQuestion.PlannedRows>(
+                            ColumnQuestion.PlannedScan.class,
                             null,
                             false,
                             PlannedScanMessages::encode,
@@ -140,13 +142,13 @@ final class QuestionMessages {
                                 PlannedScanMessages.encodeRows(answer.rows(), out);
                             },
                             (question, parts) ->
-                                    new Question.PlannedRows(
+                                    new ColumnQuestion.PlannedRows(
                                             columns(parts.get(0)),
                                             PlannedScanMessages.rows(parts.get(0)))),
                     new Form<
-                            Question.FieldsByMeasurement,
+                            NameQuestion.FieldsByMeasurement,
                             SortedMap<String, Map<String, Set<FieldType>>>>(
-                            Question.FieldsByMeasurement.class,
+                            NameQuestion.FieldsByMeasurement.class,
                             QuestionCase.FIELDS_BY_MEASUREMENT,
                             false,
                             (question, out) ->
@@ -154,7 +156,7 @@ final class QuestionMessages {
                                             .setFieldsByMeasurement(
                                                     ReadMessages.encode(question.where())),
                             request ->
-                                    new Question.FieldsByMeasurement(
+                                    new NameQuestion.FieldsByMeasurement(
                                             ReadMessages.predicate(
                                                     request.getFieldsByMeasurement()),
                                             range(request)),
@@ -165,8 +167,8 @@ final class QuestionMessages {
                                                             .setMeasurement(name)
                                                             .addAllFields(encode(fields))),
                             (question, parts) -> fieldsByMeasurement(parts.get(0))),
-                    new Form<Question.SeriesCount, SeriesSketch>(
-                            Question.SeriesCount.class,
+                    new Form<NameQuestion.SeriesCount, SeriesSketch>(
+                            NameQuestion.SeriesCount.class,
                             QuestionCase.SERIES_COUNT,
                             false,
                             (question, out) ->
@@ -174,7 +176,7 @@ final class QuestionMessages {
                                             .setPredicate(ReadMessages.encode(question.where()))
                                             .setAlone(question.alone()),
                             request ->
-                                    new Question.SeriesCount(
+                                    new NameQuestion.SeriesCount(
                                             ReadMessages.predicate(
                                                     request.getSeriesCount().getPredicate()),
                                             request.getSeriesCount().getAlone()),
@@ -234,9 +236,9 @@ final class QuestionMessages {
     static boolean isShort(Question<?> question, int shards) {
         Question<?> asked = answered(unwrapped(question));
         long pageBytes = 0;
-        if (asked instanceof Question.Series series) {
+        if (asked instanceof NameQuestion.Series series) {
             pageBytes = series.wanted().bytesMax();
-        } else if (asked instanceof Question.TagValues values) {
+        } else if (asked instanceof NameQuestion.TagValues values) {
             pageBytes = values.wanted().bytesMax();
         }
         return pageBytes <= SHORT_PAGES_BYTES_MAX / shards;
@@ -264,7 +266,7 @@ final class QuestionMessages {
             return seriesCounts(request);
         }
         if (request.hasInTime()
-                && decode(request.getInTime().getNames()) instanceof Question.Names<?> names) {
+                && decode(request.getInTime().getNames()) instanceof NameQuestion<?> names) {
             return new Question.InTime<>(
                     names,
                     request.getInTime().getMinTime(),
@@ -324,8 +326,8 @@ final class QuestionMessages {
                 : MeasurementRange.ALL;
     }
 
-    private static Question.SeriesCounts seriesCounts(NamesRequest request) {
-        return new Question.SeriesCounts(
+    private static NameQuestion.SeriesCounts seriesCounts(NamesRequest request) {
+        return new NameQuestion.SeriesCounts(
                 ReadMessages.predicate(request.getMeasurements()), range(request));
     }
 
@@ -335,7 +337,7 @@ final class QuestionMessages {
         for (int at = 0; at < reply.getMeasurementsCount(); at++) {
             counts.put(
                     reply.getMeasurements(at),
-                    counted ? reply.getSeriesCounts(at) : Question.SeriesCounts.UNKNOWN);
+                    counted ? reply.getSeriesCounts(at) : NameQuestion.SeriesCounts.UNKNOWN);
         }
         return counts;
     }
@@ -354,18 +356,19 @@ final class QuestionMessages {
                 ReadMessages.predicate(cost.getPredicate()), cost.getMinTime(), cost.getMaxTime());
     }
 
-    private static void encodeColumns(Question.MeasurementColumns columns, NamesReply.Builder out) {
+    private static void encodeColumns(
+            ColumnQuestion.MeasurementColumns columns, NamesReply.Builder out) {
         out.addAllFields(encode(columns.fields()));
         if (!columns.tags().isEmpty()) {
             out.addTagsBuilder().addAllNames(columns.tags());
         }
     }
 
-    private static Question.MeasurementColumns columns(NamesReply reply) {
+    private static ColumnQuestion.MeasurementColumns columns(NamesReply reply) {
         Map<String, Set<FieldType>> fields = decode(reply.getFieldsList());
         return reply.getTagsCount() == 0
-                ? Question.MeasurementColumns.of(fields)
-                : Question.MeasurementColumns.of(fields, tags(reply));
+                ? ColumnQuestion.MeasurementColumns.of(fields)
+                : ColumnQuestion.MeasurementColumns.of(fields, tags(reply));
     }
 
     private static void encodeTags(

@@ -25,10 +25,10 @@ import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.SampleLimits;
 import io.annealdb.query.exec.ScanFilter;
 import io.annealdb.query.exec.TailLimits;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.Quantiles;
 import java.util.Iterator;
 import java.util.List;
@@ -98,7 +98,7 @@ final class ReadMessages {
         return limit > 0 ? limit : Long.MAX_VALUE;
     }
 
-    static TotalsRequest encode(ShardId shard, Question.Totals question, boolean asItIs) {
+    static TotalsRequest encode(ShardId shard, TotalsQuestion question, boolean asItIs) {
         TotalsRequest.Builder request = TotalsRequest.newBuilder();
         if (question.pass() != QuantilePass.WHOLE) {
             request.setQuantilePass(encode(question.pass()));
@@ -146,10 +146,10 @@ final class ReadMessages {
         }
     }
 
-    static Question.Totals decode(TotalsRequest request) {
+    static TotalsQuestion decode(TotalsRequest request) {
         Aggregation what = Aggregation.decode(request.getAggregation().toByteArray());
-        Question.Totals question =
-                new Question.Totals(
+        TotalsQuestion question =
+                new TotalsQuestion(
                                 predicate(request.getPredicate()),
                                 request.getSparse() ? what : what.withDenseTotals())
                         .in(pass(request));
@@ -190,7 +190,7 @@ final class ReadMessages {
 
     /** Merges the parts in which a node has sent totals. */
     static GroupTotals totals(
-            NodeId node, Question.Totals question, Iterator<byte[]> parts, Holding holding) {
+            NodeId node, TotalsQuestion question, Iterator<byte[]> parts, Holding holding) {
         GroupTotals totals = new GroupTotals(question.what(), holding);
         try {
             while (parts.hasNext()) {

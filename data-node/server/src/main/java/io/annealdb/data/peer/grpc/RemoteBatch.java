@@ -14,6 +14,7 @@ import io.annealdb.proto.ShardEnd;
 import io.annealdb.proto.TotalsRequest;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -50,7 +51,7 @@ final class RemoteBatch implements Peer.Batch {
         this.stream = stream;
     }
 
-    static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, Question.Totals totals) {
+    static Optional<Peer.Batch> send(GrpcPeer peer, List<ShardId> shards, TotalsQuestion totals) {
         TotalsRequest read = ReadMessages.encode(shards.get(0), totals, false);
         return send(
                 peer,
@@ -90,13 +91,13 @@ final class RemoteBatch implements Peer.Batch {
         if (segment.isEmpty()) {
             return shard.equals(rejected)
                             && question == request
-                            && question instanceof Question.Totals totals
+                            && question instanceof TotalsQuestion totals
                             && !totals.what().isKnownToAllReleases()
                     ? (A) PeerQuestions.totalsOfRows(peer, shard, totals, asItIs, holding)
                     : peer.ask(shard, question, asItIs, holding);
         }
         try (Segment parts = segment.get()) {
-            return (A) ReadMessages.totals(peer.node(), (Question.Totals) question, parts, holding);
+            return (A) ReadMessages.totals(peer.node(), (TotalsQuestion) question, parts, holding);
         }
     }
 

@@ -8,8 +8,9 @@ import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShardTotals;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.ColumnQuestion.MeasurementColumns;
 import io.annealdb.query.exec.Question;
-import io.annealdb.query.exec.Question.MeasurementColumns;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +68,7 @@ final class SentFields {
             NamesOfShardsRequest request, Question<A> question, A answer, ShardNames.Builder out) {
         if (!request.hasKnown()
                 || out.getColumnsAsShard() != 0
-                || !(question instanceof Question.OfColumns<A> asked)) {
+                || !(question instanceof ColumnQuestion<A> asked)) {
             return answer;
         }
         MeasurementColumns columns = asked.columns(answer);

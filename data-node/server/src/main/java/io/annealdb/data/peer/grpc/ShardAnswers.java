@@ -20,6 +20,8 @@ import io.annealdb.proto.ShardTotals;
 import io.annealdb.proto.ShortAnswer;
 import io.annealdb.proto.ShortQuestion;
 import io.annealdb.proto.WriteRequest;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -88,7 +90,7 @@ public final class ShardAnswers {
      * @param goesOn as in {@link #answer}
      */
     PlannedReply planned(PlannedRequest request, Runnable goesOn) {
-        Question.Planned question = PlannedMessages.decode(request);
+        ColumnQuestion.Planned question = PlannedMessages.decode(request);
         PlannedReply.Builder reply =
                 PlannedReply.newBuilder().setExtended(request.hasExtendedTotals());
         SentFields.Reply fields = sent.replyTo(request);
@@ -100,14 +102,14 @@ public final class ShardAnswers {
     }
 
     private ShardTotals.Builder planned(
-            Question.Planned question,
+            ColumnQuestion.Planned question,
             long shard,
             int place,
             SentFields.Reply fields,
             Runnable goesOn) {
         ShardTotals.Builder out;
         try {
-            Question.PlannedTotals answer =
+            ColumnQuestion.PlannedTotals answer =
                     node.ask(new ShardId(shard), question, false, bytes -> goesOn.run());
             out = PlannedMessages.encode(answer);
             fields.add(place, answer.fields(), out);
@@ -131,7 +133,7 @@ public final class ShardAnswers {
         Set<ShardId> left = new LinkedHashSet<>();
         request.getShardIdsList().forEach(shard -> left.add(new ShardId(shard)));
         List<ShardNames> merged = new ArrayList<>();
-        if (request.getMerged() && left.size() > 1 && question instanceof Question.Names<?> names) {
+        if (request.getMerged() && left.size() > 1 && question instanceof NameQuestion<?> names) {
             merge(names, left, merged, goesOn);
         }
         SharedColumns.Sender columns = new SharedColumns.Sender(request.getSharesColumns());
@@ -146,7 +148,7 @@ public final class ShardAnswers {
      * @param left those that are answered are taken out
      */
     private <A> void merge(
-            Question.Names<A> question, Set<ShardId> left, List<ShardNames> out, Runnable goesOn) {
+            NameQuestion<A> question, Set<ShardId> left, List<ShardNames> out, Runnable goesOn) {
         Optional<ShardReads.Union<A>> union =
                 node.askMerged(List.copyOf(left), question.ofShards(left.size()), goesOn);
         if (union.isPresent()) {

@@ -2,8 +2,9 @@ package io.annealdb.data.peer.grpc;
 
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.proto.ShardNames;
+import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.ColumnQuestion.MeasurementColumns;
 import io.annealdb.query.exec.Question;
-import io.annealdb.query.exec.Question.MeasurementColumns;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -32,7 +33,7 @@ final class SharedColumns {
          * @return the answer as it is to be sent
          */
         <A> A leaveOut(Question<A> question, A answer, ShardNames.Builder out) {
-            if (!understood || !(question instanceof Question.OfColumns<A> asked)) {
+            if (!understood || !(question instanceof ColumnQuestion<A> asked)) {
                 return answer;
             }
             MeasurementColumns columns = asked.columns(answer);
@@ -62,7 +63,7 @@ final class SharedColumns {
          * @throws MalformedException if that names a shard which has not answered
          */
         <A> A complete(Question<A> question, A answer, ShardNames reply) {
-            if (!(question instanceof Question.OfColumns<A> asked)) {
+            if (!(question instanceof ColumnQuestion<A> asked)) {
                 return answer;
             }
             if (reply.getColumnsAsShard() == 0) {

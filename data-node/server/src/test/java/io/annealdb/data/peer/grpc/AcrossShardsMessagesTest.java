@@ -10,9 +10,9 @@ import io.annealdb.points.ShardId;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.QuantilePass;
 import io.annealdb.query.exec.QuantileRanges;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.SampleLimits;
 import io.annealdb.query.exec.TailLimits;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.Quantiles;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
@@ -31,7 +31,7 @@ class AcrossShardsMessagesTest {
         return ReadMessages.decode(ReadMessages.encode(SHARD, scan, false));
     }
 
-    private static Question.Totals received(Question.Totals question) {
+    private static TotalsQuestion received(TotalsQuestion question) {
         return ReadMessages.decode(ReadMessages.encode(SHARD, question, false));
     }
 
@@ -53,8 +53,8 @@ class AcrossShardsMessagesTest {
     @Test
     void ofTheLastValues() {
         ColumnRef column = new ColumnRef("v", FieldType.INTEGER, false);
-        Question.Totals last =
-                new Question.Totals(
+        TotalsQuestion last =
+                new TotalsQuestion(
                         ALL,
                         new Aggregation(
                                 List.of("host"),
@@ -69,8 +69,8 @@ class AcrossShardsMessagesTest {
     @Test
     void ofTheValuesOfQuantiles() {
         ColumnRef column = new ColumnRef("v", FieldType.INTEGER, false);
-        Question.Totals median =
-                new Question.Totals(
+        TotalsQuestion median =
+                new TotalsQuestion(
                         ALL,
                         new Aggregation(
                                 List.of("host"),

@@ -14,7 +14,7 @@ import io.annealdb.proto.PlannedReply;
 import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShardTotals;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ class FieldsTravelOnceTest {
     private static final Map<String, Set<FieldType>> EVEN = Map.of("b", Set.of(FieldType.STRING));
     private static final List<ShardId> SHARDS =
             LongStream.rangeClosed(1, 4).mapToObj(ShardId::new).toList();
-    private static final Question.Fields FIELDS = new Question.Fields("m");
+    private static final ColumnQuestion.Fields FIELDS = new ColumnQuestion.Fields("m");
 
     private final SentFields sent = new SentFields(new AtomicLong()::incrementAndGet);
 
@@ -75,10 +75,10 @@ class FieldsTravelOnceTest {
             PlannedCall call = new PlannedCall(SHARDS, PlannedTotalsTest.QUESTION, known);
             PlannedReply reply = reply(call.request());
             assertThat(listed(reply)).isEqualTo(expected);
-            Received<Question.PlannedTotals> received = new Received<>();
+            Received<ColumnQuestion.PlannedTotals> received = new Received<>();
             call.take(reply, new NodeId(2), received);
             assertThat(received.answers)
-                    .extracting(Question.PlannedTotals::fields)
+                    .extracting(ColumnQuestion.PlannedTotals::fields)
                     .containsExactly(ODD, EVEN, ODD, EVEN);
         }
     }
@@ -93,8 +93,8 @@ class FieldsTravelOnceTest {
         assertThat(listed(reply(request.build()))).containsExactly(0, 1, 1, 1);
     }
 
-    private static Question.MeasurementColumns columnsOf(long shard) {
-        return new Question.MeasurementColumns(
+    private static ColumnQuestion.MeasurementColumns columnsOf(long shard) {
+        return new ColumnQuestion.MeasurementColumns(
                 fieldsOf(shard), new TreeSet<>(Set.of("t" + shard % 3)));
     }
 
@@ -108,12 +108,12 @@ class FieldsTravelOnceTest {
 
     /** Asks for the columns of all shards, and returns the bytes of the names in the reply. */
     private static int columnBytes(ShardAnswers peer, ReceivedFields known, boolean takesNumbers) {
-        NamesCall<Question.MeasurementColumns> call =
-                new NamesCall<>(SHARDS, new Question.Columns("m"), known);
+        NamesCall<ColumnQuestion.MeasurementColumns> call =
+                new NamesCall<>(SHARDS, new ColumnQuestion.Columns("m"), known);
         NamesOfShardsRequest request =
                 takesNumbers ? call.request() : call.request().toBuilder().clearKnown().build();
         List<ShardNames> reply = peer.names(request, () -> {}).toList();
-        Received<Question.MeasurementColumns> received = new Received<>();
+        Received<ColumnQuestion.MeasurementColumns> received = new Received<>();
         reply.forEach(each -> call.take(each, new NodeId(2), received));
         call.end();
         assertThat(received.answers)

@@ -9,7 +9,7 @@ import io.annealdb.data.peer.PeerException;
 import io.annealdb.data.peer.PeerHealth;
 import io.annealdb.data.peer.ReadWatchdog;
 import io.annealdb.points.ShardId;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.grpc.Context;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +41,13 @@ class FrozenPeerTest {
             List<ShardId> shards = List.of(new ShardId(1), new ShardId(2));
 
             assertThatThrownBy(
-                            () -> read.run(() -> peer.ask(shards, new Question.Fields("m"), null)))
+                            () ->
+                                    read.run(
+                                            () ->
+                                                    peer.ask(
+                                                            shards,
+                                                            new ColumnQuestion.Fields("m"),
+                                                            null)))
                     .isInstanceOfSatisfying(
                             PeerException.class,
                             e -> assertThat(e.kind()).isEqualTo(PeerException.Kind.REROUTED));

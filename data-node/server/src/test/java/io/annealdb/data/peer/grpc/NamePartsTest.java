@@ -8,7 +8,7 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.TagValue;
 import io.annealdb.proto.NamesReply;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.NameQuestion;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,8 +52,8 @@ class NamePartsTest {
                 }
             }
         }
-        Question.TagValues question =
-                new Question.TagValues(
+        NameQuestion.TagValues question =
+                new NameQuestion.TagValues(
                         new SeriesPredicate.Every(), Set.of("h", "r"), Page.Wanted.all());
         Page<TagValue> page = new Page<>(values, true);
         List<NamesReply> parts = NameParts.of(QuestionMessages.encodeAnswer(question, page), 100);

@@ -17,6 +17,7 @@ import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.ScanChunk;
 import io.annealdb.proto.ScanRequest;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -74,8 +75,8 @@ class NamesInTimeTest {
         SeriesPredicate every = new SeriesPredicate.Every();
         ShardId shard = new ShardId(1);
         try (ServedCalls served = new ServedCalls(scheduler -> new Earlier())) {
-            Question.TagValues hosts =
-                    new Question.TagValues(every, Set.of("host"), Page.Wanted.all());
+            NameQuestion.TagValues hosts =
+                    new NameQuestion.TagValues(every, Set.of("host"), Page.Wanted.all());
             assertThat(served.peer().ask(shard, new Question.InTime<>(hosts, 3, 4), false).names())
                     .isEqualTo(
                             List.of(
@@ -86,7 +87,7 @@ class NamesInTimeTest {
                                     .ask(
                                             shard,
                                             new Question.InTime<>(
-                                                    new Question.TagKeys(every), 3, 4),
+                                                    new NameQuestion.TagKeys(every), 3, 4),
                                             false))
                     .isEqualTo(Map.of("m", Set.of("host")));
         }

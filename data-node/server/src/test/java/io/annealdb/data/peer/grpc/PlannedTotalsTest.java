@@ -20,10 +20,11 @@ import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardTotals;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Allowance;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.PointBudget;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -59,9 +60,9 @@ class PlannedTotalsTest {
                                     0)),
                     new ReadTimes(Times.MIN, Times.MAX, TimeBuckets.NONE, true, 0));
 
-    static final Question.Planned QUESTION =
-            new Question.Planned(
-                    "m", new Question.Totals(new SeriesPredicate.Every(), SUM), new Allowance());
+    static final ColumnQuestion.Planned QUESTION =
+            new ColumnQuestion.Planned(
+                    "m", new TotalsQuestion(new SeriesPredicate.Every(), SUM), new Allowance());
 
     private static GroupTotals totals() {
         GroupTotals totals = new GroupTotals(SUM, bytes -> {});
@@ -74,11 +75,11 @@ class PlannedTotalsTest {
         return totals;
     }
 
-    private static Question.PlannedTotals answer(ShardId shard) {
+    private static ColumnQuestion.PlannedTotals answer(ShardId shard) {
         if (shard.value() == 3) {
             throw new RefusedException("shard 3 is missing");
         }
-        return new Question.PlannedTotals(
+        return new ColumnQuestion.PlannedTotals(
                 FIELDS, shard.value() == 1 ? Optional.of(totals()) : Optional.empty());
     }
 
@@ -86,11 +87,11 @@ class PlannedTotalsTest {
             List.of(new ShardId(1), new ShardId(2), new ShardId(3));
 
     /** By shard: the answer, or why there is none. */
-    private static final class Came implements Peer.Answers<Question.PlannedTotals> {
+    private static final class Came implements Peer.Answers<ColumnQuestion.PlannedTotals> {
         final Map<Long, Object> byShard = new TreeMap<>();
 
         @Override
-        public void answered(ShardId shard, Question.PlannedTotals answer) {
+        public void answered(ShardId shard, ColumnQuestion.PlannedTotals answer) {
             assertThat(answer.fields()).isEqualTo(FIELDS);
             byShard.put(shard.value(), answer.totals().map(each -> Iterators.size(each.keys())));
         }
@@ -122,7 +123,9 @@ class PlannedTotalsTest {
             totals.take(new SeriesColumns(key, one, columns));
         }
 
-        var sent = PlannedMessages.encode(new Question.PlannedTotals(FIELDS, Optional.of(totals)));
+        var sent =
+                PlannedMessages.encode(
+                        new ColumnQuestion.PlannedTotals(FIELDS, Optional.of(totals)));
 
         assertThat(sent.getMore()).isTrue();
         assertThat(sent.getTotalsCount()).isZero();
@@ -136,7 +139,7 @@ class PlannedTotalsTest {
             GrpcPeer peer = served.peer();
             for (int i = 0; i < 3; i++) {
                 Came came = new Came();
-                try (Peer.Sent<Question.PlannedTotals> sent =
+                try (Peer.Sent<ColumnQuestion.PlannedTotals> sent =
                         await().until(() -> peer.send(SHARDS, QUESTION), Optional::isPresent)
                                 .get()) {
                     sent.receive(came);
@@ -161,7 +164,7 @@ class PlannedTotalsTest {
                         })) {
             GrpcPeer peer = served.peer();
             Came came = new Came();
-            try (Peer.Sent<Question.PlannedTotals> sent =
+            try (Peer.Sent<ColumnQuestion.PlannedTotals> sent =
                     await().until(() -> peer.send(SHARDS, QUESTION), Optional::isPresent).get()) {
                 sent.receive(came);
             }
@@ -173,12 +176,13 @@ class PlannedTotalsTest {
     /** A subquery may read many rows, and have no result. */
     @Test
     void totalsWithoutAGroupBringTheNumberOfTheirRows() {
-        Question.Totals counting = new PointBudget(100).counting(QUESTION.totals());
-        Question.Planned question = new Question.Planned("m", counting, new Allowance());
+        TotalsQuestion counting = new PointBudget(100).counting(QUESTION.totals());
+        ColumnQuestion.Planned question =
+                new ColumnQuestion.Planned("m", counting, new Allowance());
         GroupTotals none = GroupTotals.decode(counting.what(), new byte[] {42, 0});
 
         ShardTotals sent =
-                PlannedMessages.encode(new Question.PlannedTotals(FIELDS, Optional.of(none)))
+                PlannedMessages.encode(new ColumnQuestion.PlannedTotals(FIELDS, Optional.of(none)))
                         .build();
 
         assertThat(PlannedMessages.decode(question, sent).orElseThrow().rows()).isEqualTo(42);
@@ -197,10 +201,10 @@ class PlannedTotalsTest {
     @Test
     void totalsOfAPeerThatIgnoresAnExtendedAggregationAreNotTaken() throws IOException {
         Aggregation withTag = SUM.with(List.of(new ColumnRef("h", null, true)), RowFilter.NONE);
-        Question.Planned question =
-                new Question.Planned(
+        ColumnQuestion.Planned question =
+                new ColumnQuestion.Planned(
                         "m",
-                        new Question.Totals(new SeriesPredicate.Every(), withTag),
+                        new TotalsQuestion(new SeriesPredicate.Every(), withTag),
                         new Allowance());
         DataNodeGrpc.DataNodeImplBase ignoring =
                 new DataNodeGrpc.DataNodeImplBase() {
@@ -232,7 +236,7 @@ class PlannedTotalsTest {
                 answer(new ShardId(request.getShardId()));
                 out.onNext(
                         QuestionMessages.encodeAnswer(
-                                new Question.Fields(request.getFieldsOf()), FIELDS));
+                                new ColumnQuestion.Fields(request.getFieldsOf()), FIELDS));
                 out.onCompleted();
             } catch (RefusedException e) {
                 out.onError(Failures.status(e).asRuntimeException());

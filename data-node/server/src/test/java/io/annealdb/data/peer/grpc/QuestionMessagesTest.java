@@ -16,8 +16,11 @@ import io.annealdb.points.TagValue;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.query.exec.Allowance;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.FirstGroups;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +42,13 @@ class QuestionMessagesTest {
     private final List<Class<?>> sent =
             new ArrayList<>(
                     List.of(
-                            Question.Totals.class,
-                            Question.Planned.class,
+                            TotalsQuestion.class,
+                            ColumnQuestion.Planned.class,
                             Question.FewRows.class,
-                            Question.PlannedScan.class,
+                            ColumnQuestion.PlannedScan.class,
                             Question.Merged.class,
-                            Question.OfColumns.class,
-                            Question.Names.class));
+                            ColumnQuestion.class,
+                            NameQuestion.class));
 
     private <A> void travels(Question<A> question, A answer) {
         assertThat(
@@ -68,88 +71,93 @@ class QuestionMessagesTest {
 
     @Test
     void everyQuestionAndItsAnswerArriveAsTheyWereSent() {
-        travels(new Question.Measurements(SOME), new TreeSet<>(Set.of("cpu", "mem")));
+        travels(new NameQuestion.Measurements(SOME), new TreeSet<>(Set.of("cpu", "mem")));
         travels(
-                new Question.Measurements(SOME, new MeasurementRange(null, 1)),
+                new NameQuestion.Measurements(SOME, new MeasurementRange(null, 1)),
                 new TreeSet<>(Set.of("cpu")));
         MeasurementRange later = new MeasurementRange("", 2);
-        travels(new Question.Measurements(SOME, later), new TreeSet<>(Set.of("cpu")));
-        travels(new Question.TagKeys(SOME, later), new TreeMap<>(Map.of("cpu", new TreeSet<>())));
+        travels(new NameQuestion.Measurements(SOME, later), new TreeSet<>(Set.of("cpu")));
         travels(
-                new Question.FieldsByMeasurement(SOME, later),
+                new NameQuestion.TagKeys(SOME, later),
+                new TreeMap<>(Map.of("cpu", new TreeSet<>())));
+        travels(
+                new NameQuestion.FieldsByMeasurement(SOME, later),
                 new TreeMap<>(Map.of("cpu", Map.of())));
         assertThat(
                         QuestionMessages.encode(
                                         new ShardId(1),
-                                        new Question.Measurements(SOME, later),
+                                        new NameQuestion.Measurements(SOME, later),
                                         false)
                                 .getMeasurementsMax())
                 .as("a peer that does not know the start must not stop early")
                 .isZero();
         SeriesSketch sketch = new SeriesSketch();
         sketch.add(KEY);
-        travels(new Question.SeriesCount(SOME, true), sketch);
+        travels(new NameQuestion.SeriesCount(SOME, true), sketch);
         travels(
-                new Question.TagKeys(SOME),
+                new NameQuestion.TagKeys(SOME),
                 new TreeMap<>(Map.of("cpu", new TreeSet<>(Set.of("h", "r")))));
         travels(
-                new Question.TagValues(SOME, Set.of("h"), new Page.Wanted<>(null, 100)),
+                new NameQuestion.TagValues(SOME, Set.of("h"), new Page.Wanted<>(null, 100)),
                 new Page<>(List.of(VALUE), true));
         travels(
-                new Question.TagValues(SOME, Set.of("h"), new Page.Wanted<>(VALUE, 100)),
+                new NameQuestion.TagValues(SOME, Set.of("h"), new Page.Wanted<>(VALUE, 100)),
                 new Page<>(List.of(new TagValue("cpu", "h", "b")), false));
         travels(
-                new Question.Series(SOME, new Page.Wanted<>(null, 100)),
+                new NameQuestion.Series(SOME, new Page.Wanted<>(null, 100)),
                 new Page<>(List.of(KEY), true));
         travels(
-                new Question.Series(SOME, new Page.Wanted<>(KEY, 100)),
+                new NameQuestion.Series(SOME, new Page.Wanted<>(KEY, 100)),
                 new Page<>(List.of(SeriesKey.ofCanonical("cpu,h=b")), false));
         travels(
-                new Question.Series(
+                new NameQuestion.Series(
                         SOME,
                         new Page.Wanted<>(null, 100),
                         Optional.of(new FirstGroups.Spec(List.of("h", "r"), 3))),
                 new Page<>(List.of(KEY), false));
         travels(
-                new Question.TagValues(SOME, Set.of("h"), new Page.Wanted<>(null, 100), 3),
+                new NameQuestion.TagValues(SOME, Set.of("h"), new Page.Wanted<>(null, 100), 3),
                 new Page<>(List.of(VALUE), false));
-        travels(new Question.SeriesCounts(SOME, later), new TreeMap<>(Map.of("cpu", 3L, "m", 1L)));
         travels(
-                new Question.Fields("cpu"),
+                new NameQuestion.SeriesCounts(SOME, later),
+                new TreeMap<>(Map.of("cpu", 3L, "m", 1L)));
+        travels(
+                new ColumnQuestion.Fields("cpu"),
                 Map.of("v", Set.of(FieldType.FLOAT, FieldType.INTEGER)));
         travels(
-                new Question.Columns("cpu"),
-                new Question.MeasurementColumns(
+                new ColumnQuestion.Columns("cpu"),
+                new ColumnQuestion.MeasurementColumns(
                         Map.of("v", Set.of(FieldType.FLOAT)), new TreeSet<>(Set.of("h", "r"))));
         travels(
-                new Question.FieldsByMeasurement(SOME),
+                new NameQuestion.FieldsByMeasurement(SOME),
                 new TreeMap<>(Map.of("cpu", Map.of("v", Set.of(FieldType.FLOAT)))));
         travels(
                 new Question.InTime<>(
-                        new Question.Series(SOME, new Page.Wanted<>(null, 100)), -5, 5),
+                        new NameQuestion.Series(SOME, new Page.Wanted<>(null, 100)), -5, 5),
                 new Page<>(List.of(KEY), true));
         travels(new Question.Cost(SOME, -5, 5), new ScanCost(1, 2, 3, 4, 5));
         assertThat(sent)
                 .contains(Question.class.getPermittedSubclasses())
-                .contains(Question.OfColumns.class.getPermittedSubclasses())
-                .contains(Question.Names.class.getPermittedSubclasses());
+                .contains(ColumnQuestion.class.getPermittedSubclasses())
+                .contains(NameQuestion.class.getPermittedSubclasses());
     }
 
     @Test
     void anEarlierReleaseAnswersWithMeasurementsWhoseCountsAreUnknown() {
-        Question.SeriesCounts question = new Question.SeriesCounts(SOME, MeasurementRange.ALL);
+        NameQuestion.SeriesCounts question =
+                new NameQuestion.SeriesCounts(SOME, MeasurementRange.ALL);
         NamesRequest request = QuestionMessages.encode(new ShardId(7), question, false);
-        Question.Measurements understood =
-                (Question.Measurements)
+        NameQuestion.Measurements understood =
+                (NameQuestion.Measurements)
                         QuestionMessages.decode(request.toBuilder().clearCountsSeries().build());
         NamesReply reply = QuestionMessages.encodeAnswer(understood, new TreeSet<>(Set.of("cpu")));
 
         assertThat(QuestionMessages.decodeAnswer(question, List.of(reply)))
-                .isEqualTo(Map.of("cpu", Question.SeriesCounts.UNKNOWN));
+                .isEqualTo(Map.of("cpu", NameQuestion.SeriesCounts.UNKNOWN));
     }
 
-    private static Question.PlannedScan plannedScan(boolean tags) {
-        return new Question.PlannedScan(
+    private static ColumnQuestion.PlannedScan plannedScan(boolean tags) {
+        return new ColumnQuestion.PlannedScan(
                 "cpu",
                 tags,
                 new ShardContent.Scan(SOME, List.of("v"), 0, 9, true),
@@ -159,7 +167,7 @@ class QuestionMessagesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPlannedScanAndItsRowsArriveAsTheyWereSent(boolean tags) {
-        Question.PlannedScan question = plannedScan(tags);
+        ColumnQuestion.PlannedScan question = plannedScan(tags);
         assertThat(
                         QuestionMessages.decode(
                                 QuestionMessages.encode(new ShardId(7), question, false)))
@@ -172,8 +180,8 @@ class QuestionMessagesTest {
         NamesReply reply =
                 QuestionMessages.encodeAnswer(
                         question,
-                        new Question.PlannedRows(
-                                Question.MeasurementColumns.of(Map.of()),
+                        new ColumnQuestion.PlannedRows(
+                                ColumnQuestion.MeasurementColumns.of(Map.of()),
                                 Optional.of(
                                         List.of(new SeriesColumns(KEY, new long[] {1}, columns)))));
         SeriesColumns run =
@@ -184,13 +192,13 @@ class QuestionMessagesTest {
 
     @Test
     void anEarlierReleaseAnswersAPlannedScanWithFieldsAndItsRowsAreNotTakenForNone() {
-        Question.PlannedScan question = plannedScan(false);
+        ColumnQuestion.PlannedScan question = plannedScan(false);
         NamesRequest request = QuestionMessages.encode(new ShardId(7), question, false);
-        Question.Fields understood =
-                (Question.Fields)
+        ColumnQuestion.Fields understood =
+                (ColumnQuestion.Fields)
                         QuestionMessages.decode(request.toBuilder().clearFewRows().build());
         Map<String, Set<FieldType>> fields = Map.of("v", Set.of(FieldType.FLOAT));
-        Question.PlannedRows answer =
+        ColumnQuestion.PlannedRows answer =
                 QuestionMessages.decodeAnswer(
                         question, List.of(QuestionMessages.encodeAnswer(understood, fields)));
         assertThat(answer.columns().fields()).isEqualTo(fields);

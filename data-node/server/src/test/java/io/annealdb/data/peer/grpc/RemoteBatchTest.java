@@ -30,8 +30,8 @@ import io.annealdb.query.ast.Operator;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.PointBudget;
-import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.RowFilter;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -64,8 +64,8 @@ class RemoteBatchTest {
     private static final ShardContent.Scan SCAN =
             new ShardContent.Scan(new SeriesPredicate.Every(), List.of("v"), 0, 100, true);
 
-    private static final Question.Totals TOTALS =
-            new Question.Totals(
+    private static final TotalsQuestion TOTALS =
+            new TotalsQuestion(
                     new SeriesPredicate.Every(),
                     new Aggregation(
                             List.of("shard"),
@@ -179,10 +179,10 @@ class RemoteBatchTest {
 
     @Test
     void underALimitTotalsBringTheirRowsAndAreMergedUpToIt() throws IOException {
-        Question.Totals limited = new PointBudget(1).counting(TOTALS);
+        TotalsQuestion limited = new PointBudget(1).counting(TOTALS);
         ServedCalls.Answer totals =
                 call ->
-                        ((Question.Totals) call[1])
+                        ((TotalsQuestion) call[1])
                                 .of(
                                         List.of(run((ShardId) call[0], 1)).iterator(),
                                         Holding.UNBOUNDED);
@@ -199,8 +199,8 @@ class RemoteBatchTest {
         CallSpec.Aggregate sum =
                 new CallSpec.Aggregate(
                         "sum", new ColumnRef("v", FieldType.FLOAT, false), 0, List.of(), 0);
-        Question.Totals floats =
-                new Question.Totals(
+        TotalsQuestion floats =
+                new TotalsQuestion(
                         TOTALS.series(),
                         new Aggregation(List.of("shard"), List.of(sum), TOTALS.what().times()));
         ServedCalls.Answer totals =
@@ -370,8 +370,8 @@ class RemoteBatchTest {
                 new Expr.Binary(
                         Operator.NEQ, new Expr.VarRef("shard"), new Expr.StringLiteral("2"));
         RowFilter filter = RowFilter.of(condition, Map.of(), Set.of(), List.of());
-        Question.Totals question =
-                new Question.Totals(TOTALS.series(), TOTALS.what().with(List.of(), filter));
+        TotalsQuestion question =
+                new TotalsQuestion(TOTALS.series(), TOTALS.what().with(List.of(), filter));
         try (ServedCalls served = new ServedCalls(scheduler -> rejecting);
                 Peer.Batch batch = served.peer().sendBatch(SHARDS, question).orElseThrow()) {
             assertThat(SHARDS)

@@ -14,7 +14,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
 import io.annealdb.query.plan.ReadTimes;
@@ -70,7 +70,7 @@ class ServedTotalsTest {
                     served.peer()
                             .ask(
                                     new ShardId(7),
-                                    new Question.Totals(new SeriesPredicate.Every(), LAST),
+                                    new TotalsQuestion(new SeriesPredicate.Every(), LAST),
                                     false,
                                     holding);
             sent.join();
@@ -94,7 +94,7 @@ class ServedTotalsTest {
         TotalsRequest request =
                 ReadMessages.encode(
                         new ShardId(7),
-                        new Question.Totals(new SeriesPredicate.Every(), LAST),
+                        new TotalsQuestion(new SeriesPredicate.Every(), LAST),
                         false);
 
         assertThat(ReadMessages.decode(request).what().dense()).isFalse();

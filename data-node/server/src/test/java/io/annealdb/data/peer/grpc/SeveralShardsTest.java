@@ -17,6 +17,7 @@ import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.ShardNames;
 import io.annealdb.query.Holding;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -32,8 +33,8 @@ import org.junit.jupiter.api.Timeout;
 /** A peer is asked about several shards at once. */
 @Timeout(30)
 class SeveralShardsTest {
-    private static final Question.Measurements QUESTION =
-            new Question.Measurements(new SeriesPredicate.Every());
+    private static final NameQuestion.Measurements QUESTION =
+            new NameQuestion.Measurements(new SeriesPredicate.Every());
 
     /** By shard, what came: names, or why there are none. */
     private static TreeMap<Long, Object> asked(ServedCalls peer) {
@@ -82,7 +83,7 @@ class SeveralShardsTest {
         @Override
         @SuppressWarnings("unchecked")
         public <A> Optional<Union<A>> askMerged(
-                List<ShardId> shards, Question.Names<A> question, Runnable progress) {
+                List<ShardId> shards, NameQuestion<A> question, Runnable progress) {
             return Optional.of(
                     new Union<>(
                             List.of(new ShardId(1), new ShardId(4)),

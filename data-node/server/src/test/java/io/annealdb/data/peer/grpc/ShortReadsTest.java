@@ -14,7 +14,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
-import io.annealdb.query.exec.Question;
+import io.annealdb.query.exec.ColumnQuestion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ShortReadsTest {
     private static final ShardId SHARD = new ShardId(1);
-    private static final Question.Fields FIELDS = new Question.Fields("m");
+    private static final ColumnQuestion.Fields FIELDS = new ColumnQuestion.Fields("m");
     private static final Map<String, Set<FieldType>> ANSWER = Map.of("v", Set.of(FieldType.FLOAT));
 
     private static final ShardContent.Scan SCAN =
@@ -75,7 +75,7 @@ class ShortReadsTest {
                 new ServedCalls(
                         "ask",
                         asked -> {
-                            return asked[1] instanceof Question.Fields ? ANSWER : rows.get();
+                            return asked[1] instanceof ColumnQuestion.Fields ? ANSWER : rows.get();
                         })) {
             GrpcPeer peer = served.peer();
             assertThat(fields(peer)).containsEntry(1L, ANSWER);

@@ -1,6 +1,7 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.query.partial.LongLists;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
@@ -79,6 +80,17 @@ final class CallStates {
     boolean isThinned() {
         return Iterables.any(
                 made, state -> state instanceof QuantilePartial keys && keys.isThinned());
+    }
+
+    /** Of the values of medians and percentiles. */
+    boolean hasMostValuesIn(LongLists lists) {
+        long lead = 0;
+        for (PartialAggregate state : made) {
+            if (state instanceof QuantilePartial keys) {
+                lead += 2 * keys.valuesIn(lists) - keys.values();
+            }
+        }
+        return lead > 0;
     }
 
     PortablePartial portable(int call) {

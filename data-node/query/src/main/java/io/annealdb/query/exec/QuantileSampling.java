@@ -16,7 +16,7 @@ final class QuantileSampling implements QuantileThinning {
     private static final int STEP_VALUES = 1 << 18;
 
     /** The same where their length says nothing, but only what the values are like. */
-    private static final int EARLY_STEP_VALUES = 1 << 15;
+    static final int EARLY_STEP_VALUES = 1 << 15;
 
     /** With fewer rows that count a run, most work is finding the runs. */
     private static final int RUN_ROWS_MIN = 64;
@@ -31,7 +31,7 @@ final class QuantileSampling implements QuantileThinning {
     private static final int FEW_SERIES_LISTED_MIN = 1 << 14;
 
     /** Counting is faster where each number of a range comes so often. */
-    private static final int REPEATS_MIN = 8;
+    static final int REPEATS_MIN = 8;
 
     private final int[] calls;
     private final int listedMin;
@@ -99,7 +99,7 @@ final class QuantileSampling implements QuantileThinning {
     private void sampleLongLists(HeldGroups groups) {
         CallStates states = groups.shared().calls();
         LongLists lists = early.orElseGet(() -> longLists(groups.size()));
-        if (!begun && isCheapToRepeat() && haveMostValues(lists, states)) {
+        if (!begun && isCheapToRepeat() && states.hasMostValuesIn(lists)) {
             begun = true;
             samplesAll = early.isPresent();
             whenBegun.run();
@@ -127,15 +127,5 @@ final class QuantileSampling implements QuantileThinning {
 
     private boolean isCheapToRepeat() {
         return rows >= RUN_ROWS_MIN * runs && READ_RATIO_MAX * rows >= readRows;
-    }
-
-    private boolean haveMostValues(LongLists lists, CallStates states) {
-        long lead = 0;
-        for (int call : calls) {
-            if (states.get(call) instanceof QuantilePartial state) {
-                lead += 2 * state.valuesIn(lists) - state.values();
-            }
-        }
-        return lead > 0;
     }
 }

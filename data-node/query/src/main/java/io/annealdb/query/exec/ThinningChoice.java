@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import com.google.common.primitives.Doubles;
 import io.annealdb.points.ScanEstimate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.query.Holding;
@@ -29,6 +30,9 @@ final class ThinningChoice {
 
     /** Lists that are sampled before they are long have to become so many times that long. */
     private static final int EARLY_SAMPLE_FACTOR = 2;
+
+    /** And all lists so many times what memory holds: fewer go through the disk in less time. */
+    private static final int EARLY_MEMORY_FACTOR = 3;
 
     /** Of all buckets. More do not fit into a processor's cache: a second pass costs less. */
     private static final int COUNTERS_MAX = 1 << 20;
@@ -121,7 +125,7 @@ final class ThinningChoice {
             return Optional.empty();
         }
         return GroupCensus.of(question, copy, census -> census.groups() <= groupsMax)
-                .filter(census -> census.groups() > 0 && (!hasFewLongLists(size, census)))
+                .filter(census -> census.groups() > 0 && !hasFewLongLists(size, census))
                 .flatMap(census -> tails(size, census).or(() -> earlySamples(size, census)));
     }
 
@@ -150,30 +154,36 @@ final class ThinningChoice {
             return Optional.empty();
         }
         allowDisk();
-        double rows = bucketRows(size) / size.series();
-        return Optional.of(
-                new Plan(
-                        partsMax,
-                        () ->
-                                List.of(
-                                        new QuantileTails(
-                                                pass.tails(), calls, census, rows, spill()))));
+        QuantileTails.Outlook outlook =
+                new QuantileTails.Outlook(
+                        census, bucketRows(size) / size.series(), uncounted(size, census));
+        Supplier<QuantileThinning> step =
+                () -> new QuantileTails(pass.tails(), calls, outlook, spill());
+        return Optional.of(new Plan(partsMax, () -> List.of(step.get())));
     }
 
     private double sampledGroupsMax(ScanEstimate size) {
         double withLongLists = bucketRows(size) / EARLY_SAMPLE_FACTOR / pass.sampled().listedMin();
-        return size.rows() > rowsInMemory()
+        return size.rows() > EARLY_MEMORY_FACTOR * rowsInMemory()
                 ? Math.min(pass.sampled().groupsMax(), withLongLists)
                 : 0;
     }
 
     private Optional<Plan> earlySamples(ScanEstimate size, GroupCensus census) {
-        // Values are listed before they are counted, and these lists must fit too.
-        double counters = Math.min(rowsInMemory() / 2, (double) COUNTERS_MAX / calls.length);
-        Optional<LongLists> lists = Optional.of(new LongLists(1, counters / buckets(census)));
+        Optional<LongLists> lists = Optional.of(uncounted(size, census));
         return census.groups() <= sampledGroupsMax(size)
                 ? Optional.of(new Plan(() -> steps(false, bucketRows(size), lists)))
                 : Optional.empty();
+    }
+
+    /** Values are listed before they are counted, and these lists must fit too. */
+    private LongLists uncounted(ScanEstimate size, GroupCensus census) {
+        double counters =
+                Doubles.min(
+                        (double) size.rows() / QuantileSampling.REPEATS_MIN,
+                        rowsInMemory() / 2,
+                        (double) COUNTERS_MAX / calls.length);
+        return new LongLists(1, counters / buckets(census));
     }
 
     /** Of all groups together in one bucket of time, about. */

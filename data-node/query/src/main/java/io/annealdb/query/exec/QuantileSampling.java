@@ -15,7 +15,7 @@ final class QuantileSampling implements QuantileThinning {
     /** Lists are looked at after each so many values, or after half as many as there are. */
     private static final int STEP_VALUES = 1 << 18;
 
-    /** The same where their length says nothing, but only what the values are like. */
+    /** The same where it only matters what their values are like, not how many they have. */
     static final int EARLY_STEP_VALUES = 1 << 15;
 
     /** With fewer rows that count a run, most work is finding the runs. */

@@ -124,8 +124,11 @@ final class ThinningChoice {
         if (groupsMax < 1 || !QuantileSampling.isLarge(size, calls.length)) {
             return Optional.empty();
         }
-        return GroupCensus.of(question, copy, census -> census.groups() <= groupsMax)
-                .filter(census -> census.groups() > 0 && !hasFewLongLists(size, census))
+        // Where the first keys are of few groups, these have long lists whatever follows.
+        return GroupCensus.of(
+                        question,
+                        copy,
+                        some -> some.groups() <= groupsMax && !hasFewLongLists(size, some))
                 .flatMap(census -> tails(size, census).or(() -> earlySamples(size, census)));
     }
 

@@ -30,7 +30,7 @@ final class DroppedKeys {
         return dropped;
     }
 
-    /** Whether all keys above a floor were kept, and only those. */
+    /** Whether none is above the least key of the only range. */
     boolean areUpToAFloor() {
         return below.length == 1 && ranges.greatest(0) == Long.MAX_VALUE && below[0] == count;
     }

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * Exact medians and percentiles of more values than are worth sending or keeping.
  *
  * <pre>
- *   first pass ── each bucket is whole, or was picked from by its only shard ──▶ answer
+ *   first pass ── each quantile is among all values, the picked or the tails ──▶ answer
  *     └─ ranges from samples ─▶ second pass ── each quantile is in its range ──▶ answer
  *                                 └─ one is not ─▶ all values ─────────────────▶ answer
  * </pre>

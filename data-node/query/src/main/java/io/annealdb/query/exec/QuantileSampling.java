@@ -12,7 +12,7 @@ import java.util.Optional;
  * would be cheap to repeat.
  */
 final class QuantileSampling implements QuantileThinning {
-    /** Lists are looked at after each so many values, or after half as many as there are. */
+    /** Lists are looked at after each so many values, at least. */
     private static final int STEP_VALUES = 1 << 18;
 
     /** The same where it only matters what their values are like, not how many they have. */
@@ -109,8 +109,12 @@ final class QuantileSampling implements QuantileThinning {
                 state.sample(lists, last.hashCode());
             }
         }
-        nextValues =
-                rows * calls.length + Math.max(stepValues, groups.heapBytes() / Long.BYTES / 2);
+        nextValues = rows * calls.length + untilNextLook(stepValues, groups);
+    }
+
+    /** In values: a step, or half as many as are held, since a look goes through all lists. */
+    static long untilNextLook(long stepValues, HeldGroups groups) {
+        return Math.max(stepValues, groups.heapBytes() / Long.BYTES / 2);
     }
 
     private LongLists longLists(int groups) {

@@ -46,9 +46,7 @@ final class QuantileTails implements QuantileThinning {
         if (!begun && valuesToWait < 0) {
             begun = groups.shared().calls().hasMostValuesIn(outlook.uncounted());
             valuesToWait =
-                    Math.max(
-                            QuantileSampling.EARLY_STEP_VALUES,
-                            groups.heapBytes() / Long.BYTES / 2);
+                    QuantileSampling.untilNextLook(QuantileSampling.EARLY_STEP_VALUES, groups);
         }
         if (begun) {
             beginNewBuckets(groups, group);

@@ -68,8 +68,8 @@ final class ThinningChoice {
                 : new ThinningChoice(question, holding).plan(copy);
     }
 
-    /** For rows that another node has sent: none of them is to come twice. */
-    static List<QuantileThinning> ofSentRows(TotalsQuestion question) {
+    /** The only step for rows that another node has sent: none of them is to come twice. */
+    static List<QuantileThinning> narrowing(TotalsQuestion question) {
         return question.pass().ranges().stream()
                 .<QuantileThinning>map(
                         ranges -> new QuantileNarrowing(ranges, question.what().quantileCalls()))
@@ -98,8 +98,7 @@ final class ThinningChoice {
 
     private List<QuantileThinning> steps(
             boolean picks, double bucketRows, Optional<LongLists> early) {
-        List<QuantileThinning> steps = new ArrayList<>();
-        pass.ranges().ifPresent(ranges -> steps.add(new QuantileNarrowing(ranges, calls)));
+        List<QuantileThinning> steps = new ArrayList<>(narrowing(question));
         if (picks) {
             steps.add(new QuantilePicking(pass.picked(), calls, spill().bytesInMemory()));
         }

@@ -89,7 +89,7 @@ public record TotalsQuestion(
 
     /** The answer by the rows of {@link #scan}, without the statistics of blocks. */
     public GroupTotals of(Iterator<SeriesColumns> rows, Holding holding) {
-        return new TotalsScan(this, holding).of(rows, ThinningChoice.ofSentRows(this));
+        return new TotalsScan(this, holding).of(rows, ThinningChoice.narrowing(this));
     }
 
     @Override

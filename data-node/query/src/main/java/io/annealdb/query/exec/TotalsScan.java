@@ -53,6 +53,7 @@ final class TotalsScan {
             parts.add(() -> total(part, rowByRow, thinning.steps().get()));
         }
         List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
+        // With the steps, tails stay in memory while those of the parts are merged.
         GroupTotals all = new GroupTotals(what, holding).thinnedBy(thinning.steps().get());
         for (GroupTotals some : totals) {
             holding.accept(0);

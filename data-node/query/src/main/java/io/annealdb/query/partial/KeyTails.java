@@ -6,8 +6,8 @@ import java.util.Arrays;
  * The greatest keys of some buckets, by slot, and a count of the others. Most rows of a scan cost
  * one comparison here, and touch no object of their bucket. For one thread.
  *
- * <p>Keys from a bucket's floor on are listed. When the list is half as long again as is wanted,
- * its least keys are dropped and the floor rises: so no dropped key is above the floor.
+ * <p>Keys from a bucket's floor on are listed. When the list is a quarter to a half longer than is
+ * wanted, its least keys are dropped and the floor rises: so no dropped key is above the floor.
  */
 final class KeyTails {
     /** In the arrays, and the head of its list. */

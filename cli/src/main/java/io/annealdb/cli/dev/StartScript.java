@@ -29,6 +29,7 @@ final class StartScript {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=",
                     "-XX:GCLockerRetryAllocationCount=",
+                    "-XX:G1HeapRegionSize=",
                     "-XX:SharedArchiveFile=",
                     "-Xlog:cds",
                     "-Djava.locale.providers=",

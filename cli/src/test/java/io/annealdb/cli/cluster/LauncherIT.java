@@ -47,6 +47,31 @@ class LauncherIT {
     })
     void aHeapBeginsSmallOnALargeMachine(String node, String heap, String options, long megabytes)
             throws Exception {
+        assertThat(flags(node, heap, options))
+                .contains("-XX:InitialHeapSize=" + (megabytes << 20) + " ");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({
+        "'', -XX:MaxRAM=4g, 4",
+        "50%, -XX:MaxRAM=4g, 4",
+        "256m, '', 4",
+        "2g, '', 4",
+        "128m, '', 1",
+        "16g, '', 8",
+        "16384m, '', 8",
+        "'', -Xmx128m, 1",
+        "2g, -XX:G1HeapRegionSize=2m, 2"
+    })
+    void aDataNodeHasRegionsThatItsBuffersFitInto(String heap, String options, long megabytes)
+            throws Exception {
+        assertThat(flags("data", heap, options + " -XX:+PrintFlagsFinal"))
+                .containsPattern("G1HeapRegionSize += " + (megabytes << 20) + " ");
+    }
+
+    /** What the JVM of a node prints of its flags. */
+    private static String flags(String node, String heap, String options) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(DevCluster.anneal().get(0), node, "--help")
                         .redirectErrorStream(true);
@@ -59,7 +84,7 @@ class LauncherIT {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();
-        assertThat(said).contains("-XX:InitialHeapSize=" + (megabytes << 20) + " ");
+        return said;
     }
 
     /** Without the flag a node on busy cores ends for heap while half of that is garbage. */

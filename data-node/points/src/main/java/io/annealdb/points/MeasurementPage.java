@@ -1,11 +1,17 @@
 package io.annealdb.points;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
 
@@ -19,7 +25,7 @@ public final class MeasurementPage<V> {
     private final MeasurementRange range;
     private final ToIntFunction<V> keys;
     private final BinaryOperator<V> union;
-    private final NavigableMap<String, V> entries = new TreeMap<>();
+    private List<Map.Entry<String, V>> entries = List.of();
     private long keyCount;
 
     /**
@@ -40,56 +46,67 @@ public final class MeasurementPage<V> {
         return range;
     }
 
-    public void addAll(Map<String, V> some) {
-        some.forEach(this::add);
+    public void addAll(SortedMap<String, V> some) {
+        addAll(some.entrySet().iterator());
     }
 
-    public void add(String measurement, V value) {
-        if (range.isBefore(measurement) || isAfter(measurement)) {
+    /**
+     * @param some by name, each once; read no further than the page reaches
+     */
+    public void addAll(Iterator<Map.Entry<String, V>> some) {
+        PeekingIterator<Map.Entry<String, V>> theirs = Iterators.peekingIterator(some);
+        while (theirs.hasNext() && range.isBefore(theirs.peek().getKey())) {
+            theirs.next();
+        }
+        if (!theirs.hasNext()) {
             return;
         }
-        V before = entries.putIfAbsent(measurement, value);
-        if (before == null) {
-            keyCount += keys.applyAsInt(value);
-        } else {
-            keyCount -= keys.applyAsInt(before);
-            V both = union.apply(before, value);
-            keyCount += keys.applyAsInt(both);
-            if (both != before) {
-                entries.put(measurement, both);
-            }
+        PeekingIterator<Map.Entry<String, V>> own = Iterators.peekingIterator(entries.iterator());
+        entries = new ArrayList<>(entries.size());
+        keyCount = 0;
+        while (!isFull() && (own.hasNext() || theirs.hasNext())) {
+            Map.Entry<String, V> next = takeFirst(own, theirs);
+            entries.add(next);
+            keyCount += keys.applyAsInt(next.getValue());
         }
-        trim();
     }
 
-    private void trim() {
-        while (isFull()) {
-            int ofLast = keys.applyAsInt(entries.lastEntry().getValue());
-            if (entries.size() <= range.max() && keyCount - ofLast < range.keysMax()) {
-                return;
-            }
-            entries.pollLastEntry();
-            keyCount -= ofLast;
+    private Map.Entry<String, V> takeFirst(
+            PeekingIterator<Map.Entry<String, V>> own,
+            PeekingIterator<Map.Entry<String, V>> theirs) {
+        int order =
+                own.hasNext() && theirs.hasNext()
+                        ? own.peek().getKey().compareTo(theirs.peek().getKey())
+                        : Boolean.compare(theirs.hasNext(), own.hasNext());
+        if (order < 0) {
+            return own.next();
         }
+        Map.Entry<String, V> added = theirs.next();
+        V value =
+                order == 0
+                        ? union.apply(own.next().getValue(), added.getValue())
+                        : added.getValue();
+        return Map.entry(added.getKey(), value); // a tree's own entry would keep the tree
     }
 
     private boolean isFull() {
         return entries.size() >= range.max() || keyCount >= range.keysMax();
     }
 
-    /** Whether a measurement is left to later pages. */
-    public boolean isAfter(String measurement) {
-        return isFull() && measurement.compareTo(entries.lastKey()) > 0;
+    /** By name; later additions do not change the list. */
+    public List<Map.Entry<String, V>> entries() {
+        return Collections.unmodifiableList(entries);
     }
 
-    public SortedMap<String, V> entries() {
-        return entries;
+    public SortedMap<String, V> toMap() {
+        return ImmutableSortedMap.copyOf(entries);
     }
 
     /** The range that follows; empty if no measurement does. */
     public Optional<MeasurementRange> next() {
         return isFull()
-                ? Optional.of(new MeasurementRange(entries.lastKey(), range.max()))
+                ? Optional.of(
+                        new MeasurementRange(Iterables.getLast(entries).getKey(), range.max()))
                 : Optional.empty();
     }
 }

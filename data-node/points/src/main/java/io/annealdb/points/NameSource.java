@@ -89,14 +89,11 @@ public interface NameSource {
             MeasurementRange range,
             Function<String, Map<String, Set<FieldType>>> fields) {
         MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
-        for (String name : measurements) {
-            if (page.isAfter(name)) {
-                break;
-            }
-            if (!range.isBefore(name)) {
-                page.add(name, fields.apply(name));
-            }
-        }
-        return page.entries();
+        page.addAll(
+                measurements.stream()
+                        .filter(name -> !range.isBefore(name))
+                        .map(name -> Map.entry(name, fields.apply(name)))
+                        .iterator());
+        return page.toMap();
     }
 }

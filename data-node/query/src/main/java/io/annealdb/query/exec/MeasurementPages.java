@@ -45,7 +45,7 @@ public final class MeasurementPages<V> extends AbstractIterator<Map.Entry<String
         entries = null; // garbage from here on
         MeasurementPage<V> page = empty.apply(range);
         fill.accept(page);
-        entries = page.entries().entrySet().iterator();
+        entries = page.entries().iterator();
         following = page.next();
     }
 
@@ -54,10 +54,6 @@ public final class MeasurementPages<V> extends AbstractIterator<Map.Entry<String
         if (!entries.hasNext()) {
             following.ifPresent(this::read);
         }
-        if (!entries.hasNext()) {
-            return endOfData();
-        }
-        Map.Entry<String, V> next = entries.next();
-        return Map.entry(next.getKey(), next.getValue()); // a tree's own entry would keep the page
+        return entries.hasNext() ? entries.next() : endOfData();
     }
 }

@@ -2,9 +2,9 @@ package io.annealdb.query.select;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
-import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.exec.MeasurementPages;
@@ -14,10 +14,11 @@ import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.rows.FoundMeasurement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds the measurements that a regular expression or a list of names in FROM means, and their
@@ -29,23 +30,32 @@ final class MatchingMeasurements {
     private final SeriesPredicate matching;
 
     /**
+     * Of the current page, those with several types of a field: these are read differently in one
+     * shard than in several.
+     */
+    private final Map<String, Held> byShard = new HashMap<>();
+
+    /** Most measurements have the fields of the one before. */
+    private Held last = Held.NOTHING;
+
+    /**
      * The fields of a measurement.
      *
-     * @param parts of each node or shard that has any; changed by {@link #and}
+     * @param parts of each node or shard that has any
      */
     private record Held(List<Map<String, Set<FieldType>>> parts) {
-        static Held of(Map<String, Set<FieldType>> fields) {
-            List<Map<String, Set<FieldType>>> parts = new ArrayList<>(1);
-            if (!fields.isEmpty()) {
-                parts.add(fields);
-            }
-            return new Held(parts);
-        }
+        static final Held NOTHING = new Held(List.of());
 
         /** Equal parts say no more than one of them. */
         Held and(Held other) {
-            other.parts.stream().filter(part -> !parts.contains(part)).forEach(parts::add);
-            return this;
+            if (parts.isEmpty() || this == other) {
+                return other;
+            }
+            if (parts.containsAll(other.parts)) {
+                return this;
+            }
+            return new Held(
+                    Stream.concat(parts.stream(), other.parts.stream()).distinct().toList());
         }
 
         int fieldCount() {
@@ -76,45 +86,57 @@ final class MatchingMeasurements {
                         range -> new MeasurementPage<>(range, Held::fieldCount, Held::and),
                         this::fill);
         List<FoundMeasurement> found = new ArrayList<>();
-        Held last = null; // most have the fields of the one before
+        Held before = null;
         while (all.hasNext()) {
             context.checkCancelled();
             Map.Entry<String, Held> next = all.next();
-            Held held = next.getValue();
+            Held held = byShard.getOrDefault(next.getKey(), next.getValue());
             if (!held.parts.isEmpty()) {
                 found.add(
-                        held.equals(last)
+                        held.equals(before)
                                 ? Iterables.getLast(found).named(next.getKey())
                                 : FoundMeasurement.stored(next.getKey(), open, shards, held.parts));
-                last = held;
+                before = held;
             }
         }
         return found;
+    }
+
+    private Held held(Map<String, Set<FieldType>> fields) {
+        if (fields.isEmpty()) {
+            return Held.NOTHING;
+        }
+        if (last.parts.isEmpty() || !last.parts.get(0).equals(fields)) {
+            last = new Held(List.of(fields));
+        }
+        return last;
     }
 
     private void fill(MeasurementPage<Held> page) {
         NameQuestion.FieldsByMeasurement question =
                 new NameQuestion.FieldsByMeasurement(matching, page.range());
         open.askMerged(
-                shards,
-                question,
-                some -> some.forEach((name, fields) -> page.add(name, Held.of(fields))));
+                shards, question, some -> page.addAll(Maps.transformValues(some, this::held)));
         if (shards.size() > 1) {
-            fillByShard(
-                    new TreeMap<>(Maps.filterValues(page.entries(), Held::hasSeveralTypes)),
-                    page.range());
+            fillByShard(page);
         }
     }
 
-    /** Several types of a field are read differently in one shard than in several. */
-    private void fillByShard(Map<String, Held> mixed, MeasurementRange range) {
-        mixed.values().forEach(held -> held.parts.clear());
-        for (SeriesPredicate named : NamedMeasurements.predicates(mixed.keySet())) {
+    private void fillByShard(MeasurementPage<Held> page) {
+        byShard.clear();
+        List<String> mixed =
+                Each.map(
+                        Each.filter(page.entries(), each -> each.getValue().hasSeveralTypes()),
+                        Map.Entry::getKey);
+        mixed.forEach(name -> byShard.put(name, Held.NOTHING));
+        for (SeriesPredicate named : NamedMeasurements.predicates(mixed)) {
             open.ask(
                     shards,
-                    new NameQuestion.FieldsByMeasurement(named, range),
+                    new NameQuestion.FieldsByMeasurement(named, page.range()),
                     (shard, some) ->
-                            some.forEach((name, fields) -> mixed.get(name).and(Held.of(fields))));
+                            some.forEach(
+                                    (name, fields) ->
+                                            byShard.merge(name, held(fields), Held::and)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.annealdb.query.show;
 
 import com.google.common.collect.Iterators;
+import com.google.common.collect.Maps;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
@@ -114,7 +115,8 @@ final class SeriesCardinality {
         ask(
                 series -> new NameQuestion.SeriesCounts(series, page.range()),
                 (counts, slots) ->
-                        counts.forEach((name, count) -> page.add(name, new Count(count, slots))));
+                        page.addAll(
+                                Maps.transformValues(counts, count -> new Count(count, slots))));
     }
 
     private boolean isCountable() {

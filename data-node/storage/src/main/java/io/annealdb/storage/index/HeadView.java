@@ -1,11 +1,13 @@
 package io.annealdb.storage.index;
 
+import com.google.common.collect.Lists;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -83,6 +85,9 @@ final class HeadView implements SeriesSet {
     }
 
     private final class NamesView implements Names {
+        /** Writers of new series wait while so many are looked up. */
+        private static final int NAMES_A_LOCK = 256;
+
         private final NamePostings names;
 
         NamesView(NamePostings names) {
@@ -102,6 +107,20 @@ final class HeadView implements SeriesSet {
         @Override
         public RoaringBitmap of(String name, RoaringBitmap among) {
             return series(() -> names.of(name, among));
+        }
+
+        @Override
+        public RoaringBitmap ofAny(List<String> some) {
+            RoaringBitmap found = new RoaringBitmap();
+            for (List<String> batch : Lists.partition(some, NAMES_A_LOCK)) {
+                locked(
+                        () -> {
+                            batch.forEach(name -> names.addSeries(name, numbers, found));
+                            return found;
+                        });
+            }
+            found.and(numbers);
+            return found;
         }
 
         @Override

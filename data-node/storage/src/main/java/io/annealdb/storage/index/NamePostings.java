@@ -243,14 +243,26 @@ final class NamePostings implements Names {
         }
         RoaringBitmap found = new RoaringBitmap();
         for (int at : names) {
-            if (series[at] >= 0) {
-                found.add(series[at]);
-            } else {
-                Bitmaps.addTo(found, RoaringBitmap.and(shared[~series[at]], among));
-            }
+            addSeries(at, among, found);
         }
         found.and(among);
         return found;
+    }
+
+    /** Adds those of some series that have a name, and perhaps one other. */
+    void addSeries(String name, RoaringBitmap among, RoaringBitmap found) {
+        int at = find(name);
+        if (at >= 0) {
+            addSeries(at, among, found);
+        }
+    }
+
+    private void addSeries(int at, RoaringBitmap among, RoaringBitmap found) {
+        if (series[at] >= 0) {
+            found.add(series[at]);
+        } else {
+            Bitmaps.addTo(found, RoaringBitmap.and(shared[~series[at]], among));
+        }
     }
 
     @Override

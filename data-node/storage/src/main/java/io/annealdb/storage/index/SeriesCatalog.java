@@ -1,5 +1,6 @@
 package io.annealdb.storage.index;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
@@ -14,7 +15,9 @@ import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -257,14 +260,14 @@ public final class SeriesCatalog {
     /** By measurement in a range: the tags that some series have. */
     public SortedMap<String, SortedSet<String>> tagKeys(
             RoaringBitmap some, MeasurementRange range) {
-        SortedMap<String, SortedSet<String>> found = new TreeMap<>();
+        Map<String, SortedSet<String>> found = new LinkedHashMap<>(); // mostly in order
         RoaringBitmap wanted = some;
         if (!range.isAll()) {
             SortedSet<String> names = measurements(some, range);
             // Also one whose series go meanwhile: a shorter answer would say that none follows.
             names.forEach(name -> found.put(name, new TreeSet<>()));
             if (range.after() != null || names.size() == range.max()) {
-                wanted = seriesOf(names, some, range.after());
+                wanted = seriesOf(List.copyOf(names), some);
             }
         }
         forEachSubset(
@@ -272,19 +275,13 @@ public final class SeriesCatalog {
                 subset ->
                         subset.addTagKeys(
                                 name -> found.computeIfAbsent(name, first -> new TreeSet<>())));
-        return found;
+        return ImmutableSortedMap.copyOf(found);
     }
 
-    /**
-     * Those of some series that are of some measurements.
-     *
-     * @param after a name before all of these; null for none
-     */
-    private RoaringBitmap seriesOf(SortedSet<String> names, RoaringBitmap some, String after) {
+    /** Those of some series that are of some measurements. */
+    private RoaringBitmap seriesOf(List<String> names, RoaringBitmap some) {
         RoaringBitmap found = new RoaringBitmap();
-        if (!names.isEmpty()) {
-            forEachSubset(some, subset -> subset.addSeriesOf(names, after, found));
-        }
+        forEachSubset(some, subset -> found.or(subset.seriesOf(names)));
         found.and(some);
         return found;
     }

@@ -1,18 +1,15 @@
 package io.annealdb.storage.index;
 
-import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.roaringbitmap.RoaringBitmap;
 
 /** The measurements and tag keys of some series of a set. For one thread. */
@@ -53,18 +50,9 @@ final class SubsetNames {
                 });
     }
 
-    /**
-     * Adds all series that the set has of some measurements.
-     *
-     * @param names at least one
-     * @param after a name before all of them; null for none
-     */
-    void addSeriesOf(SortedSet<String> names, String after, RoaringBitmap found) {
-        forEachAmong(
-                names::contains,
-                after,
-                names.last(),
-                name -> Bitmaps.addTo(found, set.measurements().of(name)));
+    /** All series that the set has of some measurements. */
+    RoaringBitmap seriesOf(List<String> measurements) {
+        return set.measurements().ofAny(measurements);
     }
 
     /**
@@ -74,24 +62,15 @@ final class SubsetNames {
      * @param after a name before all of them; null for none
      */
     void addCounts(SortedMap<String, Long> counts, String after) {
-        forEachAmong(
-                counts::containsKey,
-                after,
-                counts.lastKey(),
-                name -> counts.merge(name, membersOf(name).getLongCardinality(), Long::sum));
-    }
-
-    private void forEachAmong(
-            Predicate<String> wanted, String after, String last, Consumer<String> each) {
+        String last = counts.lastKey();
         forEachMeasurement(
                 after,
                 name -> {
                     if (name.compareTo(last) > 0) {
                         return false;
                     }
-                    if (wanted.test(name)) {
-                        each.accept(name);
-                    }
+                    counts.computeIfPresent(
+                            name, (same, count) -> count + membersOf(name).getLongCardinality());
                     return true;
                 });
     }

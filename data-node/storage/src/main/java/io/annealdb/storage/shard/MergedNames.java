@@ -9,12 +9,10 @@ import io.annealdb.storage.shard.read.IndexedNames;
 import io.annealdb.storage.shard.read.LocalView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.BiConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -80,43 +78,21 @@ public final class MergedNames extends IndexedNames {
             SeriesPredicate predicate, MeasurementRange range) {
         boolean byName = isOfMeasurements(predicate);
         List<String> names = byName ? List.copyOf(measurements(predicate, range)) : List.of();
-        Object[] lastFields = new Object[names.size()];
-        Map<String, Map<String, Set<FieldType>>> all = new HashMap<>();
-        BiConsumer<String, Map<String, Set<FieldType>>> add =
-                (name, fields) -> all.merge(name, fields, FieldType::union);
+        MergedFields merged = new MergedFields(names);
+        MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
         for (HeldShard shard : shards) {
             progress.run();
             try (LocalView view = view(shard)) {
                 view.setCheckpoint(progress);
                 if (byName && !view.hasDeletes()) {
-                    addChanged(names, view, lastFields, add);
+                    merged.add(view);
                 } else {
-                    view.fieldsByMeasurement(predicate, range).forEach(add);
+                    page.addAll(view.fieldsByMeasurement(predicate, range));
                 }
             }
         }
-        MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
-        page.addAll(all);
-        return page.entries();
-    }
-
-    /**
-     * Shards with equal fields mostly share the map of them.
-     *
-     * @param last by name: the fields that were added last
-     */
-    private static void addChanged(
-            List<String> names,
-            LocalView view,
-            Object[] last,
-            BiConsumer<String, Map<String, Set<FieldType>>> add) {
-        for (int at = 0; at < last.length; at++) {
-            Map<String, Set<FieldType>> fields = view.fields(names.get(at));
-            if (fields != last[at]) {
-                last[at] = fields;
-                add.accept(names.get(at), fields);
-            }
-        }
+        page.addAll(merged.entries());
+        return page.toMap();
     }
 
     /** Whether it matches all series of a measurement or none. */

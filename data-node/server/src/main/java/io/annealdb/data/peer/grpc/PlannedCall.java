@@ -55,6 +55,6 @@ final class PlannedCall {
 
     private Map<String, Set<FieldType>> fields(ShardTotals answer) {
         return sets.fields(
-                answer.getFieldsNumber(), () -> QuestionMessages.decode(answer.getFieldsList()));
+                answer.getFieldsNumber(), () -> ColumnNameMessages.decode(answer.getFieldsList()));
     }
 }

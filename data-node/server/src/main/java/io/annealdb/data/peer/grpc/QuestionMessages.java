@@ -1,7 +1,6 @@
 package io.annealdb.data.peer.grpc;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.Page;
@@ -11,29 +10,22 @@ import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TagValue;
 import io.annealdb.proto.CostQuestion;
-import io.annealdb.proto.FieldTypes;
 import io.annealdb.proto.NamesOfShardsRequest;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.proto.NamesRequest.QuestionCase;
 import io.annealdb.proto.ScanCostProto;
 import io.annealdb.proto.SeriesSketchProto;
-import io.annealdb.proto.TagNames;
 import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -97,8 +89,8 @@ final class QuestionMessages {
                                     new NameQuestion.TagKeys(
                                             ReadMessages.predicate(request.getTagKeys()),
                                             range(request)),
-                            QuestionMessages::encodeTags,
-                            (question, parts) -> tags(parts.get(0))),
+                            ColumnNameMessages::encodeTags,
+                            (question, parts) -> ColumnNameMessages.tags(parts.get(0))),
                     new Form<NameQuestion.TagValues, Page<TagValue>>(
                             NameQuestion.TagValues.class,
                             QuestionCase.TAG_VALUES,
@@ -121,8 +113,9 @@ final class QuestionMessages {
                             false,
                             (question, out) -> out.setFieldsOf(question.measurement()),
                             request -> new ColumnQuestion.Fields(request.getFieldsOf()),
-                            (fields, out) -> out.addAllFields(encode(fields)),
-                            (question, parts) -> decode(parts.get(0).getFieldsList())),
+                            (fields, out) -> out.addAllFields(ColumnNameMessages.encode(fields)),
+                            (question, parts) ->
+                                    ColumnNameMessages.decode(parts.get(0).getFieldsList())),
                     new Form<ColumnQuestion.Columns, ColumnQuestion.MeasurementColumns>(
                             ColumnQuestion.Columns.class,
                             QuestionCase.COLUMNS_OF,
@@ -160,13 +153,8 @@ final class QuestionMessages {
                                             ReadMessages.predicate(
                                                     request.getFieldsByMeasurement()),
                                             range(request)),
-                            (all, out) ->
-                                    all.forEach(
-                                            (name, fields) ->
-                                                    out.addFieldsByMeasurementBuilder()
-                                                            .setMeasurement(name)
-                                                            .addAllFields(encode(fields))),
-                            (question, parts) -> fieldsByMeasurement(parts.get(0))),
+                            ColumnNameMessages::encodeFields,
+                            (question, parts) -> ColumnNameMessages.fields(parts.get(0))),
                     new Form<NameQuestion.SeriesCount, SeriesSketch>(
                             NameQuestion.SeriesCount.class,
                             QuestionCase.SERIES_COUNT,
@@ -358,34 +346,17 @@ final class QuestionMessages {
 
     private static void encodeColumns(
             ColumnQuestion.MeasurementColumns columns, NamesReply.Builder out) {
-        out.addAllFields(encode(columns.fields()));
+        out.addAllFields(ColumnNameMessages.encode(columns.fields()));
         if (!columns.tags().isEmpty()) {
             out.addTagsBuilder().addAllNames(columns.tags());
         }
     }
 
     private static ColumnQuestion.MeasurementColumns columns(NamesReply reply) {
-        Map<String, Set<FieldType>> fields = decode(reply.getFieldsList());
+        Map<String, Set<FieldType>> fields = ColumnNameMessages.decode(reply.getFieldsList());
         return reply.getTagsCount() == 0
                 ? ColumnQuestion.MeasurementColumns.of(fields)
-                : ColumnQuestion.MeasurementColumns.of(fields, tags(reply));
-    }
-
-    private static void encodeTags(
-            SortedMap<String, SortedSet<String>> keys, NamesReply.Builder out) {
-        keys.forEach(
-                (measurement, names) ->
-                        out.addTags(
-                                TagNames.newBuilder()
-                                        .setMeasurement(measurement)
-                                        .addAllNames(names)));
-    }
-
-    private static SortedMap<String, SortedSet<String>> tags(NamesReply reply) {
-        SortedMap<String, SortedSet<String>> keys = new TreeMap<>();
-        reply.getTagsList()
-                .forEach(of -> keys.put(of.getMeasurement(), new TreeSet<>(of.getNamesList())));
-        return keys;
+                : ColumnQuestion.MeasurementColumns.of(fields, ColumnNameMessages.tags(reply));
     }
 
     private static void encodeCount(SeriesSketch sketch, NamesReply.Builder out) {
@@ -396,43 +367,6 @@ final class QuestionMessages {
     private static SeriesSketch count(SeriesSketchProto sent) {
         return new SeriesSketch(
                 sent.getExact(), sent.getLeastList().stream().mapToLong(n -> n).toArray());
-    }
-
-    static List<FieldTypes> encode(Map<String, Set<FieldType>> fields) {
-        List<FieldTypes> out = new ArrayList<>();
-        fields.forEach(
-                (name, types) ->
-                        out.add(
-                                FieldTypes.newBuilder()
-                                        .setName(name)
-                                        .addAllTypeCodes(Each.map(types, FieldType::code))
-                                        .build()));
-        return out;
-    }
-
-    static Map<String, Set<FieldType>> decode(List<FieldTypes> sent) {
-        Map<String, Set<FieldType>> fields = new LinkedHashMap<>();
-        for (FieldTypes field : sent) {
-            EnumSet<FieldType> types = EnumSet.noneOf(FieldType.class);
-            field.getTypeCodesList().forEach(code -> types.add(FieldType.ofCode(code)));
-            fields.put(field.getName(), types);
-        }
-        return fields;
-    }
-
-    private static SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            NamesReply reply) {
-        SortedMap<String, Map<String, Set<FieldType>>> all = new TreeMap<>();
-        List<FieldTypes> sent = List.of(); // most have the fields of the one before
-        Map<String, Set<FieldType>> fields = Map.of();
-        for (int at = 0; at < reply.getFieldsByMeasurementCount(); at++) {
-            if (!sent.equals(reply.getFieldsByMeasurement(at).getFieldsList())) {
-                sent = reply.getFieldsByMeasurement(at).getFieldsList();
-                fields = Collections.unmodifiableMap(decode(sent));
-            }
-            all.put(reply.getFieldsByMeasurement(at).getMeasurement(), fields);
-        }
-        return all;
     }
 
     private static ScanCostProto encode(ScanCost cost) {

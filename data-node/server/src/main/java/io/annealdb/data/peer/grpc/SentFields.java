@@ -97,7 +97,7 @@ final class SentFields {
             long number = numberOf(fields);
             out.setFieldsNumber(number);
             if (request.hasKnown() ? received.add(number) : !isKnownAt(place, number)) {
-                out.addAllFields(QuestionMessages.encode(fields));
+                out.addAllFields(ColumnNameMessages.encode(fields));
             }
         }
 

@@ -37,7 +37,7 @@ class NamesInTimeTest {
                         NamesReply.newBuilder()
                                 .addMeasurements("m")
                                 .addAllFields(
-                                        QuestionMessages.encode(
+                                        ColumnNameMessages.encode(
                                                 Map.of("v", Set.of(FieldType.FLOAT))))
                                 .build());
                 out.onCompleted();

@@ -216,7 +216,7 @@ class PlannedTotalsTest {
                         ShardTotals.Builder none =
                                 ShardTotals.newBuilder()
                                         .setShardId(1)
-                                        .addAllFields(QuestionMessages.encode(FIELDS));
+                                        .addAllFields(ColumnNameMessages.encode(FIELDS));
                         out.onNext(PlannedReply.newBuilder().addShards(none).build());
                         out.onCompleted();
                     }

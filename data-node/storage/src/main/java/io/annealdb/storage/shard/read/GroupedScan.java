@@ -99,11 +99,9 @@ final class GroupedScan implements AutoCloseable {
         series.andNot(reached);
     }
 
-    /** Those of the series, and perhaps more. */
+    /** Those of the series. */
     Set<String> measurements() {
-        return scan.series()
-                .onlyMeasurements(2L * all.getCardinality())
-                .orElseGet(() -> index.catalog().measurements(all, MeasurementRange.ALL));
+        return index.catalog().measurements(all, MeasurementRange.ALL);
     }
 
     /**
@@ -128,7 +126,7 @@ final class GroupedScan implements AutoCloseable {
             }
         }
         if (progress != null) {
-            progress.start(lanes.measurements(), pieces);
+            progress.start(pieces);
         }
         return Each.map(shares, JoinedParts::new);
     }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
@@ -25,6 +26,8 @@ import io.annealdb.storage.ShardView;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.shard.state.Majority;
+import io.annealdb.storage.shard.state.MapSnapshot;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +43,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
@@ -47,11 +51,14 @@ public final class LocalView extends IndexedNames implements ShardView {
     /** A page of versions has fewer rows than are asked for where they are wider. */
     private static final int VALUES_A_ROW = 32;
 
+    /** The fields of fewer measurements are looked up one by one. */
+    private static final int LOOKUPS_MIN = 64;
+
     private final Snapshot snapshot;
     private final GridGeometry geometry;
     private final SeriesIndex index;
     private final SubcellReader subcellReader;
-    private final Function<String, Map<String, Set<FieldType>>> types;
+    private final MapSnapshot<Map<String, Set<FieldType>>> types;
     private final Map<String, Map<String, Set<FieldType>>> shownTypes = new HashMap<>();
     private final SnapshotSeries all;
     private final List<SnapshotSeries> byTime = new CopyOnWriteArrayList<>(); // with all
@@ -68,14 +75,14 @@ public final class LocalView extends IndexedNames implements ShardView {
             GridGeometry geometry,
             SeriesIndex index,
             SubcellReader subcellReader,
-            Function<String, Map<String, Set<FieldType>>> types) {
+            MapSnapshot<Map<String, Set<FieldType>>> types) {
         super(index);
         this.snapshot = snapshot.withCheckpoint(() -> checkpoint.run());
         this.geometry = geometry;
         this.index = index;
         this.subcellReader = subcellReader;
         this.types = types;
-        this.all = new SnapshotSeries(this.snapshot, index, types);
+        this.all = new SnapshotSeries(this.snapshot, index, types::get);
         byTime.add(all);
     }
 
@@ -111,7 +118,7 @@ public final class LocalView extends IndexedNames implements ShardView {
                 return known;
             }
         }
-        SnapshotSeries made = new SnapshotSeries(part, index, types);
+        SnapshotSeries made = new SnapshotSeries(part, index, types::get);
         byTime.add(made);
         return made;
     }
@@ -258,10 +265,26 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public Map<String, Set<FieldType>> fields(String measurement) {
-        Map<String, Set<FieldType>> held = types.apply(measurement);
-        return hasDeletes() && Iterables.any(held.values(), of -> of.size() > 1)
-                ? shownTypes.computeIfAbsent(measurement, this::shown)
-                : held;
+        Map<String, Set<FieldType>> held = types.get(measurement);
+        return mayHideTypes(held) ? shownTypes.computeIfAbsent(measurement, this::shown) : held;
+    }
+
+    private boolean mayHideTypes(Map<String, Set<FieldType>> held) {
+        return hasDeletes() && Iterables.any(held.values(), of -> of.size() > 1);
+    }
+
+    /**
+     * The {@link #fields} of nearly all measurements, as where Prometheus or Graphite write.
+     *
+     * @param lookups that it could save
+     * @return empty if there are none, or it does not pay
+     */
+    public Optional<Majority<Map<String, Set<FieldType>>>> commonFields(int lookups) {
+        return lookups < LOOKUPS_MIN
+                ? Optional.empty()
+                : types.majority()
+                        .filter(most -> most.exceptions().size() < lookups)
+                        .filter(most -> !mayHideTypes(most.value()));
     }
 
     /**
@@ -270,7 +293,7 @@ public final class LocalView extends IndexedNames implements ShardView {
      * worth a look.
      */
     private Map<String, Set<FieldType>> shown(String measurement) {
-        Map<String, Set<FieldType>> held = types.apply(measurement);
+        Map<String, Set<FieldType>> held = types.get(measurement);
         Map<String, Set<FieldType>> shown = new TreeMap<>();
         held.forEach(
                 (field, of) -> {
@@ -361,7 +384,9 @@ public final class LocalView extends IndexedNames implements ShardView {
             return parts(scan, within.snapshot(), within.inOrder(series), progress, partsMax);
         }
         groupedScans.add(grouped.get());
-        return grouped.get().parts(lanes(scan, grouped.get().measurements()), progress, partsMax);
+        LanesByMeasurement lanes =
+                lanes(scan, series.getCardinality(), grouped.get()::measurements, progress);
+        return grouped.get().parts(lanes, progress, partsMax);
     }
 
     @Override
@@ -392,7 +417,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (series.size() == 0) {
             return List.of();
         }
-        LanesByMeasurement lanes = lanes(scan, measurements(scan.series(), series));
+        LanesByMeasurement lanes = lanes(scan, series.size(), series::measurements, progress);
         int count = PartCount.ranked(scan, series, partsMax);
         boolean ranked = RankingGain.pays(scan, within, series, count, index.catalog());
         count = ranked ? count : PartCount.of(scan, within, series, partsMax);
@@ -411,17 +436,28 @@ public final class LocalView extends IndexedNames implements ShardView {
                             : new SnapshotPart(within, some, lanes, scan, progress));
         }
         if (progress != null) {
-            progress.start(lanes.measurements(), parts.size());
+            progress.start(parts.size());
         }
         return parts;
     }
 
-    private LanesByMeasurement lanes(Scan scan, Set<String> measurements) {
-        Map<String, ScanLanes> lanesOf = new HashMap<>();
-        for (String name : measurements) {
-            lanesOf.put(name, ScanLanes.of(scan, fields(name)));
+    /**
+     * @param series how many are read
+     * @param ofSeries lists their measurements, for which it passes over all
+     * @param progress null unless the scan has one; is notified of the measurements
+     */
+    private LanesByMeasurement lanes(
+            Scan scan, int series, Supplier<Set<String>> ofSeries, ShardProgress progress) {
+        Supplier<Set<String>> measurements =
+                Suppliers.memoize(
+                        () -> scan.series().onlyMeasurements(2L * series).orElseGet(ofSeries));
+        if (progress != null) {
+            progress.reads(measurements);
         }
-        return new LanesByMeasurement(lanesOf);
+        boolean namesFew = scan.series().onlyMeasurements(LOOKUPS_MIN).isPresent();
+        return commonFields(namesFew ? 0 : series)
+                .map(most -> LanesByMeasurement.of(scan, most, this::fields))
+                .orElseGet(() -> LanesByMeasurement.of(scan, measurements.get(), this::fields));
     }
 
     @Override
@@ -488,10 +524,5 @@ public final class LocalView extends IndexedNames implements ShardView {
             byTime.forEach(SnapshotSeries::close);
             snapshot.close();
         }
-    }
-
-    /** Those of the series, and perhaps more: to find out which have any, all names are walked. */
-    private static Set<String> measurements(SeriesPredicate predicate, KeyedCandidates series) {
-        return predicate.onlyMeasurements(2L * series.size()).orElseGet(series::measurements);
     }
 }

@@ -7,10 +7,12 @@ import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -26,6 +28,11 @@ final class ShardProgress {
 
     private final ShardView.Scan scan;
     private final Function<String, Map<String, Set<FieldType>>> fieldsOfShard;
+
+    /** By all fields of a measurement, which many share; used before parts begin. */
+    private final Map<Map<String, Set<FieldType>>, Map<String, Set<FieldType>>> scannedOf =
+            new IdentityHashMap<>(2);
+
     private final AnsweredSeries before;
     private final Optional<AnsweredGroups> groups;
     private final long begin;
@@ -72,7 +79,10 @@ final class ShardProgress {
     }
 
     private Map<String, Set<FieldType>> scannedFields(String measurement) {
-        Map<String, Set<FieldType>> all = fieldsOfShard.apply(measurement);
+        return scannedOf.computeIfAbsent(fieldsOfShard.apply(measurement), this::scannedAmong);
+    }
+
+    private Map<String, Set<FieldType>> scannedAmong(Map<String, Set<FieldType>> all) {
         Map<String, Set<FieldType>> scanned = new HashMap<>();
         for (String field : scan.fields()) {
             Set<FieldType> types = all.get(field);
@@ -83,12 +93,16 @@ final class ShardProgress {
         return scanned;
     }
 
-    /** Series of these measurements are read, in so many parts; before any of them begins. */
-    synchronized void start(Set<String> measurements, int parts) {
+    /** Series of these measurements are read, and of no others; before any part begins. */
+    synchronized void reads(Supplier<Set<String>> measurements) {
         if (scan.filteredRowsMax() == Long.MAX_VALUE) {
-            measurements.forEach(name -> fields.put(name, scannedFields(name)));
+            measurements.get().forEach(name -> fields.put(name, scannedFields(name)));
             fields.values().removeIf(Map::isEmpty); // none of their series is answered here
         }
+    }
+
+    /** They are read in so many parts; before any of them begins. */
+    synchronized void start(int parts) {
         unfinishedParts = parts;
     }
 

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * The types that each field of each measurement has in a shard. As in InfluxDB, they outlast a
@@ -297,7 +296,7 @@ public final class FieldTypes {
     }
 
     /** The fields of each measurement as they are, for views; not to be changed. */
-    public Function<String, Map<String, Set<FieldType>>> snapshot() {
+    public MapSnapshot<Map<String, Set<FieldType>>> snapshot() {
         if (!changed.isEmpty()) {
             intern();
         }

@@ -1,9 +1,11 @@
 package io.annealdb.storage.shard.state;
 
+import com.google.common.base.Suppliers;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A map by names of which snapshots are taken between changes. What changes after a snapshot goes
@@ -12,7 +14,9 @@ import java.util.function.Function;
  */
 final class SnapshotMap<V> {
     private Map<String, V> base = new HashMap<>();
-    private boolean baseShared;
+
+    /** Null unless the base is shared with snapshots. */
+    private Supplier<Optional<Majority<V>>> majorityOfBase;
 
     /** Empty unless the base is shared. */
     private Map<String, V> recent = Map.of();
@@ -21,16 +25,12 @@ final class SnapshotMap<V> {
 
     /** Null if there is none. */
     V get(String name) {
-        return find(recent, base, name);
-    }
-
-    private static <V> V find(Map<String, V> recent, Map<String, V> base, String name) {
         V found = recent.get(name);
         return found != null ? found : base.get(name);
     }
 
     void put(String name, V value) {
-        if (!baseShared || (long) recent.size() * recent.size() >= base.size()) {
+        if (!isBaseShared() || (long) recent.size() * recent.size() >= base.size()) {
             ownBase().put(name, value);
             return;
         }
@@ -49,11 +49,15 @@ final class SnapshotMap<V> {
         ownBase().forEach(visitor);
     }
 
+    private boolean isBaseShared() {
+        return majorityOfBase != null;
+    }
+
     private Map<String, V> ownBase() {
-        if (baseShared) {
+        if (isBaseShared()) {
             base = new HashMap<>(base);
             base.putAll(recent);
-            baseShared = false;
+            majorityOfBase = null;
             recent = Map.of();
             recentShared = true;
         }
@@ -61,14 +65,12 @@ final class SnapshotMap<V> {
     }
 
     /** The entries as they are; {@code absent} for any other name. */
-    Function<String, V> snapshot(V absent) {
-        baseShared = true;
+    MapSnapshot<V> snapshot(V absent) {
+        if (!isBaseShared()) {
+            Map<String, V> shared = base;
+            majorityOfBase = Suppliers.memoize(() -> Majority.of(shared));
+        }
         recentShared = true;
-        Map<String, V> sharedRecent = recent;
-        Map<String, V> sharedBase = base;
-        return name -> {
-            V found = find(sharedRecent, sharedBase, name);
-            return found != null ? found : absent;
-        };
+        return new MapSnapshot<>(recent, base, majorityOfBase, absent);
     }
 }

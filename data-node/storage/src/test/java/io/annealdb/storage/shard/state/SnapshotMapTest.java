@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ class SnapshotMapTest {
         Random random = new Random(1);
         SnapshotMap<Integer> map = new SnapshotMap<>();
         Map<String, Integer> model = new HashMap<>();
-        List<Function<String, Integer>> snapshots = new ArrayList<>();
+        List<MapSnapshot<Integer>> snapshots = new ArrayList<>();
         List<Map<String, Integer>> expected = new ArrayList<>();
         for (int step = 0; step < 2_000; step++) {
             String name = NAMES.get(random.nextInt(NAMES.size()));
@@ -40,7 +39,7 @@ class SnapshotMapTest {
 
         for (int i = 0; i < snapshots.size(); i++) {
             Map<String, Integer> then = expected.get(i);
-            assertThat(NAMES.stream().map(snapshots.get(i)).toList())
+            assertThat(NAMES.stream().map(snapshots.get(i)::get).toList())
                     .isEqualTo(NAMES.stream().map(name -> then.getOrDefault(name, -1)).toList());
         }
         Map<String, Integer> all = new HashMap<>();

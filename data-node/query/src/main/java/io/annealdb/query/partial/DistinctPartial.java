@@ -6,8 +6,8 @@ import io.annealdb.points.FieldType;
 import java.util.Iterator;
 import java.util.List;
 
-/** The different values, in the order in which they are first met, or their number. */
-final class DistinctPartial extends MetPartial {
+/** The distinct values, in the order of their first rows, or their number. */
+final class DistinctPartial extends DistinctValuesPartial {
     private final boolean counted;
 
     DistinctPartial(boolean counted, FieldType type, boolean ascending) {
@@ -28,6 +28,6 @@ final class DistinctPartial extends MetPartial {
                     : Iterators.forArray();
         }
         return Iterators.transform(
-                values.byTime(slot), met -> new Result(met.value(type), 0, null));
+                values.byTime(slot), value -> new Result(value.value(type), 0, null));
     }
 }

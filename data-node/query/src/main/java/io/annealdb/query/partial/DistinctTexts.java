@@ -24,8 +24,8 @@ public final class DistinctTexts {
     private final Spill spill;
     private final QueryContext context;
     private final HeldBytes held;
-    private final MetRuns runs;
-    private List<MetValue> entries = new ArrayList<>();
+    private final DistinctRuns runs;
+    private List<DistinctValue> entries = new ArrayList<>();
     private long bytes;
     private long bytesMax;
 
@@ -36,7 +36,7 @@ public final class DistinctTexts {
         this.spill = context.room().spill();
         this.context = context;
         this.held = new HeldBytes(context::hold);
-        this.runs = new MetRuns(spill, true);
+        this.runs = new DistinctRuns(spill, true);
         this.bytesMax = Math.min(spill.bytesInMemory(), context.room().share());
     }
 
@@ -49,7 +49,7 @@ public final class DistinctTexts {
 
     /** The same, so many times. */
     public void add(byte[] text, long count) {
-        entries.add(new MetValue(0, text, count, 0, 0));
+        entries.add(new DistinctValue(0, text, count, 0, 0));
         bytes += ENTRY_BYTES + text.length;
         if (bytes > bytesMax) {
             makeRoom();
@@ -70,9 +70,9 @@ public final class DistinctTexts {
     }
 
     private void mergeEqual() {
-        List<MetValue> merged = new ArrayList<>();
+        List<DistinctValue> merged = new ArrayList<>();
         bytes = 0;
-        for (MetValue entry : KeySort.sorted(entries, MetValue::text)) {
+        for (DistinctValue entry : KeySort.sorted(entries, DistinctValue::text)) {
             int last = merged.size() - 1;
             if (last >= 0 && Arrays.equals(merged.get(last).text(), entry.text())) {
                 merged.set(last, merged.get(last).and(entry, true));

@@ -169,7 +169,7 @@ public interface PartialAggregate {
             case "distinct" -> new DistinctPartial(false, type, ascending);
             case Aggregate.COUNT_DISTINCT -> new DistinctPartial(true, type, ascending);
             case "median" -> new QuantilePartial(call);
-            case "mode" -> new CommonestPartial(type, ascending);
+            case "mode" -> new ModePartial(type, ascending);
             case "percentile" ->
                     timeShown || !beside.columns().isEmpty()
                             ? new PercentilePointPartial(type, call.parameter(), beside, ascending)

@@ -16,7 +16,7 @@ final class SortedPoints {
 
         PartialAggregate partial(FieldType type, double rank, PickedRow beside, boolean ascending) {
             return this == MODE
-                    ? new CommonestPartial(type, ascending)
+                    ? new ModePartial(type, ascending)
                     : new PercentilePointPartial(type, rank, beside, ascending);
         }
     }

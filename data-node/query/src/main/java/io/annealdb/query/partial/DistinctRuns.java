@@ -9,10 +9,10 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Different values that memory has no room for, on disk: each time they are too many they make a
+ * Distinct values that memory has no room for, on disk: each time they are too many they make a
  * sorted run, and all runs are read side by side. For one thread.
  */
-final class MetRuns {
+final class DistinctRuns {
     private final Spill spill;
     private final boolean ascending;
 
@@ -21,7 +21,7 @@ final class MetRuns {
     /**
      * @param ascending the statement's order of time
      */
-    MetRuns(Spill spill, boolean ascending) {
+    DistinctRuns(Spill spill, boolean ascending) {
         this.spill = spill;
         this.ascending = ascending;
     }
@@ -31,18 +31,18 @@ final class MetRuns {
     }
 
     /** Writes down what comes in the order of values. */
-    void add(Iterator<MetValue> sorted) {
+    void add(Iterator<DistinctValue> sorted) {
         if (sorted.hasNext()) {
             runs.add(write(sorted));
         }
     }
 
-    private SpilledBlocks write(Iterator<MetValue> sorted) {
-        return new RecordSort<>(MetValue.FORM, spill).write(sorted);
+    private SpilledBlocks write(Iterator<DistinctValue> sorted) {
+        return new RecordSort<>(DistinctValue.FORM, spill).write(sorted);
     }
 
     /** Takes in the runs of the same statement. */
-    void addAll(MetRuns others) {
+    void addAll(DistinctRuns others) {
         runs.addAll(others.runs);
     }
 
@@ -51,15 +51,16 @@ final class MetRuns {
      *
      * @param others runs that are in memory
      */
-    Iterator<MetValue> merged(List<Iterator<MetValue>> others) {
+    Iterator<DistinctValue> merged(List<Iterator<DistinctValue>> others) {
         runs = SpilledBlocks.fewer(runs, some -> write(merged(some, List.of())));
         return merged(runs, others);
     }
 
-    private Iterator<MetValue> merged(List<SpilledBlocks> some, List<Iterator<MetValue>> others) {
-        List<Iterator<MetValue>> all = new ArrayList<>(others);
-        some.forEach(run -> all.add(run.records(MetValue::read)));
-        return new MetMerge(all, ascending);
+    private Iterator<DistinctValue> merged(
+            List<SpilledBlocks> some, List<Iterator<DistinctValue>> others) {
+        List<Iterator<DistinctValue>> all = new ArrayList<>(others);
+        some.forEach(run -> all.add(run.records(DistinctValue::read)));
+        return new DistinctMerge(all, ascending);
     }
 
     /** Writes where they are, for {@link #load}. */

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The values of a slot that are not in the {@link MetTable}: a list of numbers that did not repeat,
- * in memory or on disk, and sorted runs that the table has spilled. A value may be in all of these.
- * For one thread.
+ * The values of a slot that are not in the {@link DistinctTable}: a list of numbers that did not
+ * repeat, in memory or on disk, and sorted runs that the table has spilled. A value may be in all
+ * of these. For one thread.
  */
-final class MetOverflow {
+final class DistinctOverflow {
     /** The part of what the statement may hold that is sorted at once. */
     private static final int CHUNK_SHARE = 4;
 
     private final boolean ascending;
     private final HeldPoints listed = new HeldPoints();
-    private MetRuns runs; // null until anything is on disk
+    private DistinctRuns runs; // null until anything is on disk
 
-    MetOverflow(boolean ascending) {
+    DistinctOverflow(boolean ascending) {
         this.ascending = ascending;
     }
 
@@ -39,12 +39,12 @@ final class MetOverflow {
         return runs == null ? Spill.NONE : runs.spill();
     }
 
-    private MetRuns runs(Spill spill) {
-        runs = runs == null ? new MetRuns(spill, ascending) : runs;
+    private DistinctRuns runs(Spill spill) {
+        runs = runs == null ? new DistinctRuns(spill, ascending) : runs;
         return runs;
     }
 
-    void addAll(MetOverflow others) {
+    void addAll(DistinctOverflow others) {
         listed.addAll(others.listed);
         if (others.runs != null) {
             runs(others.spill()).addAll(others.runs);
@@ -52,14 +52,14 @@ final class MetOverflow {
     }
 
     /** Writes the list to disk, and the table's values as a run. */
-    void spillTo(Spill spill, Iterator<MetValue> sorted) {
+    void spillTo(Spill spill, Iterator<DistinctValue> sorted) {
         listed.spillTo(spill);
         runs(spill).add(sorted);
     }
 
     /** With the table's values: each once, and in order. */
-    Iterator<MetValue> merged(Iterator<MetValue> sorted) {
-        MetRuns all = new MetRuns(spill(), ascending);
+    Iterator<DistinctValue> merged(Iterator<DistinctValue> sorted) {
+        DistinctRuns all = new DistinctRuns(spill(), ascending);
         if (runs != null) {
             all.addAll(runs);
         }
@@ -67,7 +67,7 @@ final class MetOverflow {
     }
 
     /** Returns the last chunk; those before it become runs. */
-    private Iterator<MetValue> sortList(MetRuns into) {
+    private Iterator<DistinctValue> sortList(DistinctRuns into) {
         long room = spill().bytesInMemory() / CHUNK_SHARE / NumberPairs.PAIR_BYTES;
         int capacity = (int) Math.min(listed.count(), Math.max(room, 1));
         NumberPairs[] chunk = {new NumberPairs(capacity)};
@@ -75,22 +75,22 @@ final class MetOverflow {
                 (numbers, times, count) -> {
                     for (int index = 0; index < count; index++) {
                         if (chunk[0].isFull()) {
-                            into.add(chunk[0].sorted(MetValue::once));
+                            into.add(chunk[0].sorted(DistinctValue::once));
                             chunk[0] = new NumberPairs(capacity);
                         }
                         chunk[0].add(numbers[index], times[index]);
                     }
                 });
-        return chunk[0].sorted(MetValue::once);
+        return chunk[0].sorted(DistinctValue::once);
     }
 
     /** Visits the listed numbers; nothing may be on disk. */
-    void forEachHeld(Consumer<MetValue> visitor) {
+    void forEachHeld(Consumer<DistinctValue> visitor) {
         Preconditions.checkState(runs == null, "some values are on disk");
         listed.forEach(
                 (numbers, times, count) -> {
                     for (int index = 0; index < count; index++) {
-                        visitor.accept(MetValue.once(numbers[index], times[index]));
+                        visitor.accept(DistinctValue.once(numbers[index], times[index]));
                     }
                 });
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A hash table of different values. One serves all slots, since there may be very many with a value
+ * A hash table of distinct values. One serves all slots, since there may be very many with a value
  * or two. A slot gets room for more numbers only as far as those that it has repeat.
  */
-final class MetTable {
+final class DistinctTable {
     private static final int NONE = -1;
 
     /** An entry with its place in the table, and room to grow. */
     private static final int ENTRY_BYTES = 48;
 
-    /** The same with how often a value was met, and last. */
+    /** The same with a count of rows and the time of the last. */
     private static final int COUNTED_BYTES = ENTRY_BYTES + 24;
 
     /** An array of bytes, beside these. */
@@ -52,9 +52,9 @@ final class MetTable {
 
     /**
      * @param ascending the statement's order of time
-     * @param counted whether it matters how often a value was met, and when last
+     * @param counted whether it matters how many rows have a value, and which is the last
      */
-    MetTable(FieldType type, boolean ascending, boolean counted) {
+    DistinctTable(FieldType type, boolean ascending, boolean counted) {
 
         this.floats = type == FieldType.FLOAT;
         this.ascending = ascending;
@@ -110,7 +110,7 @@ final class MetTable {
                 if (entry == NONE) {
                     break;
                 }
-                meet(entry, 1, times[row], times[row]);
+                addRows(entry, 1, times[row], times[row]);
                 hits++;
             }
         }
@@ -137,7 +137,7 @@ final class MetTable {
             credits[slot]++;
             return false;
         }
-        meet(entry, 1, time, time);
+        addRows(entry, 1, time, time);
         return true;
     }
 
@@ -146,10 +146,10 @@ final class MetTable {
         return slot < credits.length && credits[slot] >= entries * ENTRY_CREDIT;
     }
 
-    /** The parameters are those of a {@link MetValue}. */
+    /** The parameters are those of a {@link DistinctValue}. */
     void add(int slot, long number, byte[] text, long count, long first, long last) {
         int place = place(slot, number, text);
-        meet(
+        addRows(
                 table[place] != NONE ? table[place] : enter(place, slot, number, text),
                 count,
                 first,
@@ -224,7 +224,7 @@ final class MetTable {
                 && (text == null || Arrays.equals(texts[entry], text));
     }
 
-    private void meet(int entry, long count, long first, long last) {
+    private void addRows(int entry, long count, long first, long last) {
         if (ascending ? first < firsts[entry] : first > firsts[entry]) {
             firsts[entry] = first;
         }
@@ -236,14 +236,14 @@ final class MetTable {
         }
     }
 
-    void forEach(int slot, Consumer<MetValue> visitor) {
+    void forEach(int slot, Consumer<DistinctValue> visitor) {
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
             visitor.accept(at(entry));
         }
     }
 
-    private MetValue at(int entry) {
-        return new MetValue(
+    private DistinctValue at(int entry) {
+        return new DistinctValue(
                 numbers[entry],
                 texts == null ? null : texts[entry],
                 counted ? counts[entry] : 1,
@@ -260,9 +260,9 @@ final class MetTable {
         newest[slot] = NONE;
     }
 
-    Iterator<MetValue> byValue(int slot) {
+    Iterator<DistinctValue> byValue(int slot) {
         if (texts != null) {
-            return sorted(slot, MetValue.BY_VALUE);
+            return sorted(slot, DistinctValue.BY_VALUE);
         }
         NumberPairs pairs = new NumberPairs(count(slot));
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
@@ -271,9 +271,9 @@ final class MetTable {
         return pairs.sorted((number, entry) -> at((int) entry));
     }
 
-    Iterator<MetValue> sorted(int slot, Comparator<MetValue> order) {
+    Iterator<DistinctValue> sorted(int slot, Comparator<DistinctValue> order) {
         int count = count(slot);
-        MetValue[] held = new MetValue[count];
+        DistinctValue[] held = new DistinctValue[count];
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
             held[--count] = at(entry);
         }
@@ -281,8 +281,8 @@ final class MetTable {
         return Iterators.forArray(held);
     }
 
-    /** The commonest values in their order; only the least where none repeats. */
-    Iterator<MetValue> modeCandidates(int slot) {
+    /** The most frequent values in their order; only the least where none repeats. */
+    Iterator<DistinctValue> modeCandidates(int slot) {
         int best = newest(slot);
         for (int entry = best; entry != NONE; entry = before[entry]) {
             if (counts[entry] > counts[best]
@@ -290,13 +290,13 @@ final class MetTable {
                 best = entry;
             }
         }
-        List<MetValue> tied = new ArrayList<>();
+        List<DistinctValue> tied = new ArrayList<>();
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
             if (entry == best || counts[entry] == counts[best] && counts[best] > 1) {
                 tied.add(at(entry));
             }
         }
-        tied.sort(MetValue.BY_VALUE);
+        tied.sort(DistinctValue.BY_VALUE);
         return tied.iterator();
     }
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * One of the different values of a column, and where rows had it.
+ * One of the distinct values of a column, and where rows had it.
  *
  * @param number as {@link Values#ordered} has it; of a string what it is found by
  * @param text UTF-8 bytes of a string; null for other types
@@ -15,50 +15,52 @@ import java.util.Comparator;
  * @param first time of the first of them, in the statement's order of time
  * @param last time of the last one
  */
-record MetValue(long number, byte[] text, long count, long first, long last) {
+record DistinctValue(long number, byte[] text, long count, long first, long last) {
     /** The order of values: of strings that of their bytes. */
-    static final Comparator<MetValue> BY_VALUE = MetValue::compareValue;
+    static final Comparator<DistinctValue> BY_VALUE = DistinctValue::compareValue;
 
     /** The order in which distinct() lists them. */
-    static final Comparator<MetValue> BY_TIME =
-            Comparator.comparingLong(MetValue::first).thenComparing(BY_VALUE);
+    static final Comparator<DistinctValue> BY_TIME =
+            Comparator.comparingLong(DistinctValue::first).thenComparing(BY_VALUE);
 
     /** A value and its place in a list. */
     private static final int BYTES = 64;
 
-    static final RecordForm<MetValue> FORM =
+    static final RecordForm<DistinctValue> FORM =
             new RecordForm<>() {
                 @Override
-                public void write(MetValue value, ByteWriter out) {
+                public void write(DistinctValue value, ByteWriter out) {
                     value.write(out);
                 }
 
                 @Override
-                public MetValue read(ByteReader in) {
-                    return MetValue.read(in);
+                public DistinctValue read(ByteReader in) {
+                    return DistinctValue.read(in);
                 }
 
                 @Override
-                public long heapBytes(MetValue value) {
+                public long heapBytes(DistinctValue value) {
                     return BYTES
-                            + (value.text == null ? 0 : MetTable.TEXT_BYTES + value.text.length);
+                            + (value.text == null
+                                    ? 0
+                                    : DistinctTable.TEXT_BYTES + value.text.length);
                 }
             };
 
     /** The number of one row. */
-    static MetValue once(long number, long time) {
-        return new MetValue(number, null, 1, time, time);
+    static DistinctValue once(long number, long time) {
+        return new DistinctValue(number, null, 1, time, time);
     }
 
-    private static int compareValue(MetValue a, MetValue b) {
+    private static int compareValue(DistinctValue a, DistinctValue b) {
         return a.text == null
                 ? Long.compare(a.number, b.number)
                 : Arrays.compareUnsigned(a.text, b.text);
     }
 
-    /** The same value, met in other rows too. */
-    MetValue and(MetValue others, boolean ascending) {
-        return new MetValue(
+    /** The same value, with other rows that have it. */
+    DistinctValue and(DistinctValue others, boolean ascending) {
+        return new DistinctValue(
                 number,
                 text,
                 count + others.count,
@@ -83,9 +85,9 @@ record MetValue(long number, byte[] text, long count, long first, long last) {
         out.writeLong(last);
     }
 
-    static MetValue read(ByteReader in) {
+    static DistinctValue read(ByteReader in) {
         long number = in.readLong();
         byte[] text = in.readByte() == 0 ? null : in.readBlock();
-        return new MetValue(number, text, in.readUnsigned(), in.readLong(), in.readLong());
+        return new DistinctValue(number, text, in.readUnsigned(), in.readLong(), in.readLong());
     }
 }

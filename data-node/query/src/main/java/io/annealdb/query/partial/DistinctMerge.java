@@ -8,27 +8,29 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Merges runs that are sorted by value, and gives each value once. For one thread. */
-final class MetMerge extends AbstractIterator<MetValue> {
-    private final List<Iterator<MetValue>> runs;
+final class DistinctMerge extends AbstractIterator<DistinctValue> {
+    private final List<Iterator<DistinctValue>> runs;
     private final boolean ascending;
-    private final MetValue[] heads;
+    private final DistinctValue[] heads;
     private final LoserTree tree;
 
     /**
      * @param ascending the statement's order of time
      */
-    MetMerge(List<Iterator<MetValue>> runs, boolean ascending) {
+    DistinctMerge(List<Iterator<DistinctValue>> runs, boolean ascending) {
         this.runs = runs;
         this.ascending = ascending;
-        this.heads = new MetValue[runs.size()];
+        this.heads = new DistinctValue[runs.size()];
         long[] keys = new long[heads.length];
         Arrays.setAll(keys, this::advance);
-        this.tree = LoserTree.of(keys, (a, b) -> MetValue.BY_VALUE.compare(heads[a], heads[b]) < 0);
+        this.tree =
+                LoserTree.of(
+                        keys, (a, b) -> DistinctValue.BY_VALUE.compare(heads[a], heads[b]) < 0);
     }
 
     /** Returns the run's next key; all strings have the same, and are ordered as ties. */
     private long advance(int run) {
-        MetValue head = Iterators.getNext(runs.get(run), null);
+        DistinctValue head = Iterators.getNext(runs.get(run), null);
         heads[run] = head;
         if (head == null) {
             return LoserTree.END;
@@ -37,20 +39,21 @@ final class MetMerge extends AbstractIterator<MetValue> {
     }
 
     @Override
-    protected MetValue computeNext() {
+    protected DistinctValue computeNext() {
         if (tree.winner() < 0) {
             return endOfData();
         }
-        MetValue next = take();
-        while (tree.winner() >= 0 && MetValue.BY_VALUE.compare(heads[tree.winner()], next) == 0) {
+        DistinctValue next = take();
+        while (tree.winner() >= 0
+                && DistinctValue.BY_VALUE.compare(heads[tree.winner()], next) == 0) {
             next = next.and(take(), ascending);
         }
         return next;
     }
 
-    private MetValue take() {
+    private DistinctValue take() {
         int run = tree.winner();
-        MetValue head = heads[run];
+        DistinctValue head = heads[run];
         tree.advance(advance(run));
         return head;
     }

@@ -7,17 +7,17 @@ import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 
-/** What follows from the different values of a bucket. */
-abstract class MetPartial implements PartialAggregate {
+/** What follows from the distinct values of a bucket. */
+abstract class DistinctValuesPartial implements PartialAggregate {
     protected final FieldType type;
-    protected final MetValues values;
+    protected final DistinctValues values;
 
     /**
-     * @param counted as {@link MetValues} has it
+     * @param counted as {@link DistinctValues} has it
      */
-    protected MetPartial(FieldType type, boolean ascending, boolean counted) {
+    protected DistinctValuesPartial(FieldType type, boolean ascending, boolean counted) {
         this.type = type;
-        this.values = new MetValues(type, ascending, counted);
+        this.values = new DistinctValues(type, ascending, counted);
     }
 
     @Override
@@ -73,6 +73,6 @@ abstract class MetPartial implements PartialAggregate {
 
     @Override
     public void merge(int slot, PartialAggregate other, int otherSlot) {
-        values.merge(slot, ((MetPartial) other).values, otherSlot);
+        values.merge(slot, ((DistinctValuesPartial) other).values, otherSlot);
     }
 }

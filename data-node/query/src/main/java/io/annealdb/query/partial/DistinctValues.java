@@ -12,25 +12,26 @@ import java.util.Arrays;
 import java.util.Iterator;
 
 /**
- * The different values that the rows of each slot have. Those that repeat are counted in a {@link
- * MetTable}; the others are listed in a {@link MetOverflow}, and sorted once for the result.
+ * The distinct values that the rows of each slot have. Those that repeat are counted in a {@link
+ * DistinctTable}; the others are listed in a {@link DistinctOverflow}, and sorted once for the
+ * result.
  */
-final class MetValues {
+final class DistinctValues {
 
     private final FieldType type;
     private final boolean ascending;
-    private final MetTable table;
-    private MetOverflow[] overflows = {}; // by slot; null where the table has all
+    private final DistinctTable table;
+    private DistinctOverflow[] overflows = {}; // by slot; null where the table has all
     private long listed; // in memory
 
     /**
      * @param ascending the statement's order of time
-     * @param counted whether it matters how often a value was met, and when last
+     * @param counted whether it matters how many rows have a value, and which is the last
      */
-    MetValues(FieldType type, boolean ascending, boolean counted) {
+    DistinctValues(FieldType type, boolean ascending, boolean counted) {
         this.type = type;
         this.ascending = ascending;
-        this.table = new MetTable(type, ascending, counted);
+        this.table = new DistinctTable(type, ascending, counted);
     }
 
     /** What those in memory take, about. A listed number may become an entry, and counts as one. */
@@ -55,12 +56,12 @@ final class MetValues {
         return slot < overflows.length && overflows[slot] != null;
     }
 
-    private MetOverflow overflow(int slot) {
+    private DistinctOverflow overflow(int slot) {
         if (slot >= overflows.length) {
             overflows = Arrays.copyOf(overflows, Math.max(slot + 1, 2 * overflows.length));
         }
         if (overflows[slot] == null) {
-            overflows[slot] = new MetOverflow(ascending);
+            overflows[slot] = new DistinctOverflow(ascending);
         }
         return overflows[slot];
     }
@@ -112,10 +113,10 @@ final class MetValues {
         if (hasOverflow(slot)
                 && overflows[slot].spill() == Spill.NONE
                 && table.hasRoom(slot, listed(slot))) {
-            MetOverflow drained = overflows[slot];
+            DistinctOverflow drained = overflows[slot];
             overflows[slot] = null;
             listed -= drained.held();
-            drained.forEachHeld(met -> add(slot, met));
+            drained.forEachHeld(value -> add(slot, value));
         }
     }
 
@@ -130,8 +131,8 @@ final class MetValues {
                 ascending ? maxTime : minTime);
     }
 
-    private void add(int slot, MetValue met) {
-        add(slot, met.number(), met.text(), met.count(), met.first(), met.last());
+    private void add(int slot, DistinctValue value) {
+        add(slot, value.number(), value.text(), value.count(), value.first(), value.last());
     }
 
     private void add(int slot, long number, byte[] text, long count, long first, long last) {
@@ -142,13 +143,14 @@ final class MetValues {
         }
     }
 
-    /** Adds what the same call has met elsewhere. */
-    void merge(int slot, MetValues others, int otherSlot) {
-        others.table.forEach(otherSlot, met -> add(slot, met));
+    /** Adds the values of another state of the same call. */
+    void merge(int slot, DistinctValues others, int otherSlot) {
+        others.table.forEach(otherSlot, value -> add(slot, value));
         if (others.hasOverflow(otherSlot)) {
-            MetOverflow theirs = others.overflows[otherSlot];
+            DistinctOverflow theirs = others.overflows[otherSlot];
             if (theirs.spill() == Spill.NONE) {
-                theirs.forEachHeld(met -> add(slot, met)); // they may repeat from shard to shard
+                theirs.forEachHeld(
+                        value -> add(slot, value)); // they may repeat from shard to shard
             } else {
                 overflow(slot).addAll(theirs);
                 listed += theirs.held();
@@ -168,23 +170,23 @@ final class MetValues {
     }
 
     /** Each value of a slot once, in their order. */
-    Iterator<MetValue> byValue(int slot) {
-        Iterator<MetValue> counted = table.byValue(slot);
+    Iterator<DistinctValue> byValue(int slot) {
+        Iterator<DistinctValue> counted = table.byValue(slot);
         return hasOverflow(slot) ? overflows[slot].merged(counted) : counted;
     }
 
     /** The same, perhaps without those that cannot be the mode. */
-    Iterator<MetValue> modeCandidates(int slot) {
+    Iterator<DistinctValue> modeCandidates(int slot) {
         return hasOverflow(slot) ? byValue(slot) : table.modeCandidates(slot);
     }
 
-    /** Each value of a slot once, in the order in which they were first met. */
-    Iterator<MetValue> byTime(int slot) {
+    /** Each value of a slot once, in the order of their first rows. */
+    Iterator<DistinctValue> byTime(int slot) {
         if (!hasOverflow(slot)) {
-            return table.sorted(slot, MetValue.BY_TIME);
+            return table.sorted(slot, DistinctValue.BY_TIME);
         }
-        return new RecordSort<>(MetValue.FORM, overflows[slot].spill())
-                .sorted(byValue(slot), MetValue.BY_TIME);
+        return new RecordSort<>(DistinctValue.FORM, overflows[slot].spill())
+                .sorted(byValue(slot), DistinctValue.BY_TIME);
     }
 
     /** How many there are in a slot. */
@@ -199,16 +201,16 @@ final class MetValues {
             overflows[slot].save(out);
         }
         out.writeUnsigned(table.count(slot));
-        table.forEach(slot, met -> met.write(out));
+        table.forEach(slot, value -> value.write(out));
     }
 
     /** The same for another node, as if the table had all: a value may come several times. */
     void send(int slot, ByteWriter out) {
         out.writeByte(0);
         out.writeUnsigned(table.count(slot) + listed(slot));
-        table.forEach(slot, met -> met.write(out));
+        table.forEach(slot, value -> value.write(out));
         if (hasOverflow(slot)) {
-            overflows[slot].forEachHeld(met -> met.write(out));
+            overflows[slot].forEachHeld(value -> value.write(out));
         }
     }
 
@@ -226,7 +228,7 @@ final class MetValues {
             listed += listed(slot);
         }
         for (int left = in.readCount(in.remaining(), "values"); left > 0; left--) {
-            add(slot, MetValue.read(in));
+            add(slot, DistinctValue.read(in));
         }
     }
 }

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MetValuesTest {
+class DistinctValuesTest {
     private static final SeriesKey SERIES = SeriesKey.ofCanonical("m");
 
     private final Random random = new Random(1);
-    private final MetValues values = new MetValues(FieldType.INTEGER, true, true);
-    private final Map<Long, MetValue> expected = new TreeMap<>();
+    private final DistinctValues values = new DistinctValues(FieldType.INTEGER, true, true);
+    private final Map<Long, DistinctValue> expected = new TreeMap<>();
 
     private void add(int rows, int different) {
         for (int row = 0; row < rows; row++) {
@@ -41,7 +41,7 @@ class MetValuesTest {
                     column,
                     0,
                     1);
-            expected.merge(number, MetValue.once(number, time), (a, b) -> a.and(b, true));
+            expected.merge(number, DistinctValue.once(number, time), (a, b) -> a.and(b, true));
         }
     }
 
@@ -51,7 +51,7 @@ class MetValuesTest {
         add(10_000, different);
         ByteWriter out = new ByteWriter(64);
         values.send(0, out);
-        MetValues received = new MetValues(FieldType.INTEGER, true, true);
+        DistinctValues received = new DistinctValues(FieldType.INTEGER, true, true);
         received.load(3, new ByteReader(out.toBytes(), 0, out.size()), Spill.NONE);
 
         assertThat(ImmutableList.copyOf(received.byValue(3)))
@@ -78,7 +78,7 @@ class MetValuesTest {
     void numbersThatRepeatAreHeldOnceAlsoAfterManyThatDidNot() {
         add(5_000, Integer.MAX_VALUE);
         add(50_000, 2_000);
-        long entryBytes = new MetTable(FieldType.INTEGER, true, true).entryBytes();
+        long entryBytes = new DistinctTable(FieldType.INTEGER, true, true).entryBytes();
 
         assertThat(values.heapBytes()).isEqualTo(entryBytes * expected.size());
         assertThat(values.count(0)).isEqualTo(expected.size());

@@ -1,0 +1,51 @@
+package io.annealdb.query.partial;
+
+import io.annealdb.points.FieldType;
+import java.util.Iterator;
+import java.util.List;
+
+/** mode(), by the counts of the distinct values. */
+final class ModePartial extends DistinctValuesPartial {
+    ModePartial(FieldType type, boolean ascending) {
+        super(type, ascending, true);
+    }
+
+    @Override
+    public List<Result> results(int slot) {
+        if (!values.any(slot)) {
+            return List.of();
+        }
+        DistinctValue best = type == FieldType.BOOLEAN ? commonTruth(slot) : mode(slot);
+        return Result.of(best.value(type));
+    }
+
+    /** True where both are equally frequent. */
+    private DistinctValue commonTruth(int slot) {
+        DistinctValue best = null;
+        for (Iterator<DistinctValue> all = values.byValue(slot); all.hasNext(); ) {
+            DistinctValue next = all.next(); // false comes first
+            best = best == null || next.count() >= best.count() ? next : best;
+        }
+        return best;
+    }
+
+    /**
+     * Of equally frequent values, InfluxDB takes the greatest whose first row is not after the last
+     * row of the one below it; if none repeats, the least.
+     */
+    private DistinctValue mode(int slot) {
+        DistinctValue best = null;
+        for (Iterator<DistinctValue> all = values.modeCandidates(slot); all.hasNext(); ) {
+            DistinctValue next = all.next();
+            boolean sooner =
+                    best != null
+                            && next.count() > 1
+                            && next.count() == best.count()
+                            && next.first() <= best.last();
+            if (best == null || next.count() > best.count() || sooner) {
+                best = next;
+            }
+        }
+        return best;
+    }
+}

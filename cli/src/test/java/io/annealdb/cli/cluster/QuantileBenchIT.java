@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Quantiles of latencies, which never repeat, beside their mean, on three processes. Printed are
- * the medians of the last round.
+ * Quantiles and distinct values of latencies, which never repeat, beside their mean, on three
+ * processes. Printed are the medians of the last round.
  */
 @Tag("bench")
 class QuantileBenchIT {
@@ -24,7 +24,8 @@ class QuantileBenchIT {
     private static final int ROUNDS = 3;
     private static final int RUNS = 5;
 
-    private static final List<String> CALLS = List.of("mean(v)", "percentile(v, 95)", "median(v)");
+    private static final List<String> CALLS =
+            List.of("mean(v)", "percentile(v, 95)", "median(v)", "mode(v)", "count(distinct(v))");
     private static final List<String> GROUPS =
             List.of("time(1h)", "time(1h), host", "time(5m), dc", "time(1m), dc");
 

@@ -66,6 +66,15 @@ public final class SpilledBlocks {
         return blocks.length() / 2;
     }
 
+    /** What it takes on disk. */
+    public long bytes() {
+        long bytes = 0;
+        for (int block = 0; block < size(); block++) {
+            bytes += blocks.get(2 * block + 1);
+        }
+        return bytes;
+    }
+
     /** The records of one block. */
     public ByteReader block(int block) {
         int bytes = (int) blocks.get(2 * block + 1);

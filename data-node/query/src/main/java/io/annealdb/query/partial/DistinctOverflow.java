@@ -1,12 +1,14 @@
 package io.annealdb.query.partial;
 
 import com.google.common.base.Preconditions;
+import com.google.common.primitives.Doubles;
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * The values of a slot that are not in the {@link DistinctTable}: a list of numbers that did not
@@ -17,9 +19,21 @@ final class DistinctOverflow {
     /** The part of what the statement may hold that is sorted at once. */
     private static final int CHUNK_SHARE = 4;
 
+    /** A shorter list is not worth a look at whether it repeats. */
+    private static final int FIRST_CHECK = 1 << 8;
+
+    /** The list has grown by so much at the next look, at least and at most. */
+    private static final double GROWTH_MIN = 1.25;
+
+    private static final double GROWTH_MAX = 4;
+
+    /** With so many bits of a bitmap for each number, few distinct ones share a bit. */
+    private static final int BITS_A_NUMBER = 8;
+
     private final boolean ascending;
     private final HeldPoints listed = new HeldPoints();
     private DistinctRuns runs; // null until anything is on disk
+    private long nextCheck = FIRST_CHECK;
 
     DistinctOverflow(boolean ascending) {
         this.ascending = ascending;
@@ -27,6 +41,55 @@ final class DistinctOverflow {
 
     void list(long number, long time) {
         listed.add(number, time, null);
+    }
+
+    /** Lists the rows that have a value. */
+    void list(boolean floats, long[] times, Column column, int from, int to) {
+        listed.add(floats, times, column, from, to);
+    }
+
+    /**
+     * Moves the numbers in memory to the table if they occur twice on average: then they take less
+     * room there.
+     */
+    void moveIfRepeating(DistinctTable table, int slot) {
+        if (held() < nextCheck) {
+            return;
+        }
+        listed.forEachHeld(
+                (numbers, times, count) -> {
+                    double repeats = 1 - (double) estimateDistinct(numbers, count) / count;
+                    // Of numbers drawn from one set, the share of repeats grows as the list does.
+                    double growth = 0.5 / repeats;
+                    if (growth > 1) {
+                        growth = Doubles.constrainToRange(growth, GROWTH_MIN, GROWTH_MAX);
+                        nextCheck = (long) (count * growth);
+                        return;
+                    }
+                    for (int index = 0; index < count; index++) {
+                        table.add(slot, numbers[index], null, 1, times[index], times[index]);
+                    }
+                    listed.dropHeld();
+                    nextCheck = FIRST_CHECK;
+                });
+    }
+
+    /** Some hundredths too few. */
+    private static int estimateDistinct(long[] numbers, int count) {
+        long[] bitmap = new long[1 + count / (Long.SIZE / BITS_A_NUMBER)];
+        for (int index = 0; index < count; index++) {
+            long hash = NumberTally.hash(numbers[index], 0);
+            bitmap[(int) ((hash >>> Integer.SIZE) * bitmap.length >>> Integer.SIZE)] |= 1L << hash;
+        }
+        int distinct = 0;
+        for (long word : bitmap) {
+            distinct += Long.bitCount(word);
+        }
+        return distinct;
+    }
+
+    boolean isEmpty() {
+        return runs == null && held() == 0;
     }
 
     /** How many numbers are listed in memory. */
@@ -55,6 +118,39 @@ final class DistinctOverflow {
     void spillTo(Spill spill, Iterator<DistinctValue> sorted) {
         listed.spillTo(spill);
         runs(spill).add(sorted);
+        nextCheck = FIRST_CHECK;
+    }
+
+    /** With the numbers that the table has in that slot: gives each once, in any order. */
+    void tally(DistinctTable table, int slot, NumberTally.Visitor visitor) {
+        long expected = listed.count() + table.count(slot) + (runs == null ? 0 : runs.numbersMax());
+        NumberTally tally = NumberTally.of(expected, spill());
+        table.forEach(slot, value -> tally.add(value.number(), value.count()));
+        if (runs != null) {
+            runs.forEach(value -> tally.add(value.number(), value.count()));
+        }
+        listed.forEachNumbers(tally::addAll);
+        tally.finish(visitor);
+    }
+
+    /** Adds the rows of some numbers to a slot of a table. */
+    void addTo(DistinctTable table, int slot, LongPredicate wanted) {
+        if (runs != null) {
+            runs.forEach(
+                    value -> {
+                        if (wanted.test(value.number())) {
+                            table.add(slot, value);
+                        }
+                    });
+        }
+        listed.forEach(
+                (numbers, times, count) -> {
+                    for (int index = 0; index < count; index++) {
+                        if (wanted.test(numbers[index])) {
+                            table.add(slot, numbers[index], null, 1, times[index], times[index]);
+                        }
+                    }
+                });
     }
 
     /** With the table's values: each once, and in order. */
@@ -84,13 +180,14 @@ final class DistinctOverflow {
         return chunk[0].sorted(DistinctValue::once);
     }
 
-    /** Visits the listed numbers; nothing may be on disk. */
-    void forEachHeld(Consumer<DistinctValue> visitor) {
+    /** Writes the listed numbers as {@link DistinctValue}s; nothing may be on disk. */
+    void send(ByteWriter out) {
         Preconditions.checkState(runs == null, "some values are on disk");
-        listed.forEach(
+        listed.forEachHeld(
                 (numbers, times, count) -> {
                     for (int index = 0; index < count; index++) {
-                        visitor.accept(DistinctValue.once(numbers[index], times[index]));
+                        DistinctValue.write(
+                                numbers[index], null, 1, times[index], times[index], out);
                     }
                 });
     }

@@ -7,6 +7,7 @@ import io.annealdb.query.SpilledBlocks;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Distinct values that memory has no room for, on disk: each time they are too many they make a
@@ -44,6 +45,17 @@ final class DistinctRuns {
     /** Takes in the runs of the same statement. */
     void addAll(DistinctRuns others) {
         runs.addAll(others.runs);
+    }
+
+    /** Visits what each run has: a value may come several times. */
+    void forEach(Consumer<DistinctValue> visitor) {
+        runs.forEach(run -> run.records(DistinctValue::read).forEachRemaining(visitor));
+    }
+
+    /** How many numbers {@link #forEach} gives, at most. */
+    long numbersMax() {
+        return runs.stream().mapToLong(SpilledBlocks::bytes).sum()
+                / DistinctValue.WRITTEN_BYTES_MIN;
     }
 
     /**

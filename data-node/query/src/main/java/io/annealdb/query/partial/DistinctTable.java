@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * A hash table of distinct values. One serves all slots, since there may be very many with a value
- * or two. A slot gets room for more numbers only as far as those that it has repeat.
+ * or two. A slot gets room for one more number with each row that repeats one.
  */
 final class DistinctTable {
     private static final int NONE = -1;
@@ -27,12 +27,7 @@ final class DistinctTable {
     static final int TEXT_BYTES = 20;
 
     /** So many numbers of a slot are entered whether they repeat or not. */
-    private static final int FREE_ENTRIES = 256;
-
-    /** What an entry costs a slot. A refusal earns 1: numbers that come later may repeat. */
-    private static final int ENTRY_CREDIT = 64;
-
-    private static final int HIT_CREDIT = 32 * ENTRY_CREDIT;
+    private static final int FREE_ENTRIES = 64;
 
     private final boolean floats;
     private final boolean ascending;
@@ -46,7 +41,7 @@ final class DistinctTable {
     private long[] counts; // as lasts
     private int[] before = new int[8]; // the entry of the same slot that was made before
     private int[] newest = {}; // entry, by slot
-    private long[] credits = {}; // by slot
+    private long[] credits = {}; // by slot: rows that repeated a value, less the entries
     private int[] table = filled(16); // entry at each hash place
     private long heapBytes;
 
@@ -79,7 +74,7 @@ final class DistinctTable {
     }
 
     /** Of an entry without a string. */
-    long entryBytes() {
+    private long entryBytes() {
         return counted ? COUNTED_BYTES : ENTRY_BYTES;
     }
 
@@ -96,64 +91,42 @@ final class DistinctTable {
     }
 
     /**
-     * Adds the numbers of rows as long as the slot has them.
+     * Adds the numbers of rows as long as the slot has room.
      *
-     * @return the first row with another one, or {@code to}
+     * @return the first row that was not added, or {@code to}
      */
-    int addKnown(int slot, long[] times, Column column, int from, int to) {
+    int addWhileRoom(int slot, long[] times, Column column, int from, int to) {
         long[] bits = column.bits();
-        int hits = 0;
         int row = from;
-        for (; row < to; row++) {
+        for (; row < to && hasRoom(slot); row++) {
             if (column.has(row)) {
-                int entry = table[place(slot, Values.orderedByValue(floats, bits[row]), null)];
-                if (entry == NONE) {
-                    break;
-                }
-                addRows(entry, 1, times[row], times[row]);
-                hits++;
+                add(
+                        slot,
+                        Values.orderedByValue(floats, bits[row]),
+                        null,
+                        1,
+                        times[row],
+                        times[row]);
             }
-        }
-        if (hits > 0) {
-            credits[slot] += (long) hits * HIT_CREDIT;
         }
         return row;
     }
 
-    /**
-     * Adds the number of one row, unless it is new and the slot has no room.
-     *
-     * @return whether it was added
-     */
-    boolean offer(int slot, long number, long time) {
-        int place = place(slot, number, null);
-        int entry = table[place];
-        if (entry != NONE) {
-            credits[slot] += HIT_CREDIT;
-        } else if (slot >= credits.length || credits[slot] > -(long) FREE_ENTRIES * ENTRY_CREDIT) {
-            entry = enter(place, slot, number, null);
-            credits[slot] -= ENTRY_CREDIT;
-        } else {
-            credits[slot]++;
-            return false;
-        }
-        addRows(entry, 1, time, time);
-        return true;
+    /** Whether a slot's numbers have repeated enough for another one. */
+    boolean hasRoom(int slot) {
+        return slot >= credits.length || credits[slot] > -FREE_ENTRIES;
     }
 
-    /** Whether a slot's numbers have repeated enough to pay for so many more entries. */
-    boolean hasRoom(int slot, long entries) {
-        return slot < credits.length && credits[slot] >= entries * ENTRY_CREDIT;
-    }
-
-    /** The parameters are those of a {@link DistinctValue}. */
+    /** With room or without. The parameters are those of a {@link DistinctValue}. */
     void add(int slot, long number, byte[] text, long count, long first, long last) {
         int place = place(slot, number, text);
-        addRows(
-                table[place] != NONE ? table[place] : enter(place, slot, number, text),
-                count,
-                first,
-                last);
+        int entry = table[place] != NONE ? table[place] : enter(place, slot, number, text);
+        addRows(entry, count, first, last);
+        credits[slot] += count;
+    }
+
+    void add(int slot, DistinctValue value) {
+        add(slot, value.number(), value.text(), value.count(), value.first(), value.last());
     }
 
     private int enter(int place, int slot, long number, byte[] text) {
@@ -178,6 +151,7 @@ final class DistinctTable {
         }
         before[size] = newest[slot];
         newest[slot] = size;
+        credits[slot] -= 2; // its first row is no repeat either
         heapBytes += heapBytesOf(size);
         table[place] = size++;
         if (size * 2 > table.length) {

@@ -23,6 +23,9 @@ record DistinctValue(long number, byte[] text, long count, long first, long last
     static final Comparator<DistinctValue> BY_TIME =
             Comparator.comparingLong(DistinctValue::first).thenComparing(BY_VALUE);
 
+    /** What {@link #write} takes for a number of one row. */
+    static final int WRITTEN_BYTES_MIN = 3 * Long.BYTES + 2;
+
     /** A value and its place in a list. */
     private static final int BYTES = 64;
 
@@ -75,6 +78,11 @@ record DistinctValue(long number, byte[] text, long count, long first, long last
     }
 
     void write(ByteWriter out) {
+        write(number, text, count, first, last, out);
+    }
+
+    /** The same without an object. */
+    static void write(long number, byte[] text, long count, long first, long last, ByteWriter out) {
         out.writeLong(number);
         out.writeByte(text == null ? 0 : 1);
         if (text != null) {

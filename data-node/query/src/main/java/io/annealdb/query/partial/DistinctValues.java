@@ -10,13 +10,17 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.function.LongPredicate;
 
 /**
- * The distinct values that the rows of each slot have. Those that repeat are counted in a {@link
- * DistinctTable}; the others are listed in a {@link DistinctOverflow}, and sorted once for the
- * result.
+ * The distinct values that the rows of each slot have. Strings, and numbers that repeat, are
+ * counted in a {@link DistinctTable}. Other numbers are listed in a {@link DistinctOverflow}: a
+ * large table would miss the processor's cache with each of them. For a result they are counted by
+ * a {@link NumberTally}, and sorted only where it needs their order.
  */
 final class DistinctValues {
+    /** A number, its time, room to grow, and its copy in a {@link NumberTally}. */
+    private static final int LISTED_BYTES = 32;
 
     private final FieldType type;
     private final boolean ascending;
@@ -34,14 +38,14 @@ final class DistinctValues {
         this.table = new DistinctTable(type, ascending, counted);
     }
 
-    /** What those in memory take, about. A listed number may become an entry, and counts as one. */
+    /** What those in memory take, about. */
     long heapBytes() {
-        return table.heapBytes() + table.entryBytes() * listed;
+        return table.heapBytes() + LISTED_BYTES * listed;
     }
 
     /** The same of one slot. */
     long heapBytes(int slot) {
-        return table.heapBytes(slot) + table.entryBytes() * listed(slot);
+        return table.heapBytes(slot) + (long) LISTED_BYTES * listed(slot);
     }
 
     private int listed(int slot) {
@@ -72,7 +76,6 @@ final class DistinctValues {
             addTexts(slot, run.times(), column, from, to);
         } else {
             addNumbers(slot, run.times(), column, from, to);
-            countListedIfRepeating(slot);
         }
     }
 
@@ -87,48 +90,27 @@ final class DistinctValues {
     }
 
     private void addNumbers(int slot, long[] times, Column column, int from, int to) {
-        long[] bits = column.bits();
-        for (int row = table.addKnown(slot, times, column, from, to);
-                row < to;
-                row = table.addKnown(slot, times, column, row + 1, to)) {
-            long number = ordered(bits[row]);
-            if (row + 1 < to && bits[row + 1] == bits[row]) { // as of a counter that seldom changes
-                table.add(slot, number, null, 1, times[row], times[row]);
-            } else if (!table.offer(slot, number, times[row])) {
-                list(slot, number, times[row]);
-            }
+        int row = table.addWhileRoom(slot, times, column, from, to);
+        if (row < to) {
+            listed -= listed(slot);
+            overflow(slot).list(type == FieldType.FLOAT, times, column, row, to);
+            settle(slot);
         }
     }
 
-    private long ordered(long bits) {
-        return Values.orderedByValue(type == FieldType.FLOAT, bits);
-    }
-
-    private void list(int slot, long number, long time) {
-        overflow(slot).list(number, time);
-        listed++;
-    }
-
-    private void countListedIfRepeating(int slot) {
-        if (hasOverflow(slot)
-                && overflows[slot].spill() == Spill.NONE
-                && table.hasRoom(slot, listed(slot))) {
-            DistinctOverflow drained = overflows[slot];
+    /** After a list has grown, whose numbers were taken off {@link #listed} before. */
+    private void settle(int slot) {
+        overflows[slot].moveIfRepeating(table, slot);
+        listed += overflows[slot].held();
+        if (overflows[slot].isEmpty()) {
             overflows[slot] = null;
-            listed -= drained.held();
-            drained.forEachHeld(value -> add(slot, value));
         }
     }
 
     /** Adds rows of one number. */
     void addEqual(int slot, long bits, int rows, long minTime, long maxTime) {
-        add(
-                slot,
-                ordered(bits),
-                null,
-                rows,
-                ascending ? minTime : maxTime,
-                ascending ? maxTime : minTime);
+        long number = Values.orderedByValue(type == FieldType.FLOAT, bits);
+        add(slot, number, null, rows, ascending ? minTime : maxTime, ascending ? maxTime : minTime);
     }
 
     private void add(int slot, DistinctValue value) {
@@ -136,10 +118,12 @@ final class DistinctValues {
     }
 
     private void add(int slot, long number, byte[] text, long count, long first, long last) {
-        if (text != null || count > 1) {
+        if (text != null || count > 1 || table.hasRoom(slot)) {
             table.add(slot, number, text, count, first, last);
-        } else if (!table.offer(slot, number, first)) {
-            list(slot, number, first);
+        } else {
+            listed -= listed(slot);
+            overflow(slot).list(number, first);
+            settle(slot);
         }
     }
 
@@ -147,14 +131,9 @@ final class DistinctValues {
     void merge(int slot, DistinctValues others, int otherSlot) {
         others.table.forEach(otherSlot, value -> add(slot, value));
         if (others.hasOverflow(otherSlot)) {
-            DistinctOverflow theirs = others.overflows[otherSlot];
-            if (theirs.spill() == Spill.NONE) {
-                theirs.forEachHeld(
-                        value -> add(slot, value)); // they may repeat from shard to shard
-            } else {
-                overflow(slot).addAll(theirs);
-                listed += theirs.held();
-            }
+            listed -= listed(slot);
+            overflow(slot).addAll(others.overflows[otherSlot]);
+            settle(slot);
         }
     }
 
@@ -175,9 +154,38 @@ final class DistinctValues {
         return hasOverflow(slot) ? overflows[slot].merged(counted) : counted;
     }
 
-    /** The same, perhaps without those that cannot be the mode. */
+    /**
+     * The same, perhaps without those that cannot be the mode. One that is given alone may have
+     * wrong times.
+     */
     Iterator<DistinctValue> modeCandidates(int slot) {
-        return hasOverflow(slot) ? byValue(slot) : table.modeCandidates(slot);
+        if (!hasOverflow(slot)) {
+            return table.modeCandidates(slot);
+        }
+        if (type == FieldType.STRING) {
+            return byValue(slot);
+        }
+        MostFrequent most = new MostFrequent();
+        overflows[slot].tally(table, slot, most);
+        if (!most.isTie()) {
+            return Iterators.singletonIterator(
+                    new DistinctValue(most.least(), null, most.count(), 0, 0));
+        }
+        return most.hasAllTied() ? byValue(slot, most.tied()) : byValue(slot);
+    }
+
+    private Iterator<DistinctValue> byValue(int slot, long[] sortedNumbers) {
+        LongPredicate wanted = number -> Arrays.binarySearch(sortedNumbers, number) >= 0;
+        DistinctTable some = new DistinctTable(type, ascending, true);
+        table.forEach(
+                slot,
+                value -> {
+                    if (wanted.test(value.number())) {
+                        some.add(0, value);
+                    }
+                });
+        overflows[slot].addTo(some, 0, wanted);
+        return some.byValue(0);
     }
 
     /** Each value of a slot once, in the order of their first rows. */
@@ -191,7 +199,15 @@ final class DistinctValues {
 
     /** How many there are in a slot. */
     long count(int slot) {
-        return hasOverflow(slot) ? Iterators.size(byValue(slot)) : table.count(slot);
+        if (!hasOverflow(slot)) {
+            return table.count(slot);
+        }
+        if (type == FieldType.STRING) {
+            return Iterators.size(byValue(slot));
+        }
+        long[] distinct = {0};
+        overflows[slot].tally(table, slot, (number, count) -> distinct[0]++);
+        return distinct[0];
     }
 
     /** Writes a slot for {@link #load}; what is on disk stays where it is. */
@@ -210,7 +226,7 @@ final class DistinctValues {
         out.writeUnsigned(table.count(slot) + listed(slot));
         table.forEach(slot, value -> value.write(out));
         if (hasOverflow(slot)) {
-            overflows[slot].forEachHeld(value -> value.write(out));
+            overflows[slot].send(out);
         }
     }
 

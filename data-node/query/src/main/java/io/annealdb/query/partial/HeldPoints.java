@@ -1,9 +1,11 @@
 package io.annealdb.query.partial;
 
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The points of a bucket, each a number and its time, and what stands beside them where that is
@@ -58,6 +60,18 @@ final class HeldPoints {
         times[size++] = time;
     }
 
+    /** Adds the rows that have a value, each as {@link Values#orderedByValue} has it. */
+    void add(boolean floats, long[] rowTimes, Column column, int from, int to) {
+        grow(size + to - from);
+        long[] bits = column.bits();
+        for (int row = from; row < to; row++) {
+            if (column.has(row)) {
+                numbers[size] = Values.orderedByValue(floats, bits[row]);
+                times[size++] = rowTimes[row];
+            }
+        }
+    }
+
     /** Takes in those of the same statement, after its own. */
     void addAll(HeldPoints others) {
         if (beside != null && others.isSpilled()) {
@@ -109,8 +123,8 @@ final class HeldPoints {
     /** How many points have a number. */
     long countOf(long number) {
         long[] count = {0};
-        forEach(
-                (some, theirTimes, size) -> {
+        forEachNumbers(
+                (some, size) -> {
                     for (int i = 0; i < size; i++) {
                         count[0] += some[i] == number ? 1 : 0;
                     }
@@ -138,13 +152,18 @@ final class HeldPoints {
                             : where.appendAll(size, numbers, times, places);
             spill = where;
             addSegment(at, size);
-            numbers = new long[0];
-            times = numbers;
-            beside = null;
-            lastBeside = null;
-            besideBytes = 0;
-            size = 0;
+            dropHeld();
         }
+    }
+
+    /** Forgets those in memory. */
+    void dropHeld() {
+        numbers = new long[0];
+        times = numbers;
+        beside = null;
+        lastBeside = null;
+        besideBytes = 0;
+        size = 0;
     }
 
     /** Writes down what stands beside points, each with its length before it; where each begins. */
@@ -175,20 +194,36 @@ final class HeldPoints {
 
     /** Gives all points; those of equal time in any order. */
     void forEach(Sink sink) {
+        forEach(sink, true);
+    }
+
+    /** The same without their times: gives arrays, and how many numbers are in each. */
+    void forEachNumbers(ObjIntConsumer<long[]> sink) {
+        forEach((some, noTimes, count) -> sink.accept(some, count), false);
+    }
+
+    private void forEach(Sink sink, boolean withTimes) {
         if (segmentsEnd > 0) {
             long[] someNumbers = new long[(int) Math.min(spilled, PIECE_POINTS)];
-            long[] theirTimes = new long[someNumbers.length];
+            long[] theirTimes = new long[withTimes ? someNumbers.length : 0];
             for (int segment = 0; segment < segmentsEnd; segment += SEGMENT) {
                 long points = segments[segment + 1];
                 for (long from = 0; from < points; from += PIECE_POINTS) {
                     int count = (int) Math.min(PIECE_POINTS, points - from);
                     long at = segments[segment] + from * Long.BYTES;
                     spill.read(at, someNumbers, count);
-                    spill.read(at + points * Long.BYTES, theirTimes, count);
+                    if (withTimes) {
+                        spill.read(at + points * Long.BYTES, theirTimes, count);
+                    }
                     sink.take(someNumbers, theirTimes, count);
                 }
             }
         }
+        forEachHeld(sink);
+    }
+
+    /** Gives those in memory, all at once. */
+    void forEachHeld(Sink sink) {
         if (size > 0) {
             sink.take(numbers, times, size);
         }

@@ -3,14 +3,20 @@ package io.annealdb.query.partial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
+import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpillFolder;
+import io.annealdb.query.partial.PartialAggregate.Result;
+import io.annealdb.query.partial.SortedPoints.Finish;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -19,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DistinctValuesTest {
@@ -32,12 +39,10 @@ class DistinctValuesTest {
         for (int row = 0; row < rows; row++) {
             long number = random.nextInt(different) * 0x9E3779B97F4A7C15L;
             long time = random.nextInt(1_000);
-            SeriesColumns.Column column =
-                    new SeriesColumns.Column(FieldType.INTEGER, new long[] {number}, null, null);
+            Column column = new Column(FieldType.INTEGER, new long[] {number}, null, null);
             values.add(
                     0,
-                    new SeriesColumns(
-                            SERIES, new long[] {time}, new SeriesColumns.Column[] {column}),
+                    new SeriesColumns(SERIES, new long[] {time}, new Column[] {column}),
                     column,
                     0,
                     1);
@@ -56,6 +61,47 @@ class DistinctValuesTest {
 
         assertThat(ImmutableList.copyOf(received.byValue(3)))
                 .isEqualTo(List.copyOf(expected.values()));
+    }
+
+    /** Many tie in most of these, and in the last more than are remembered. */
+    @ParameterizedTest
+    @CsvSource({"3000, 1, true", "3000, 2, true", "3000, 3, false", "20000, 2, false"})
+    void modeAndCountAreThoseOfSortedPoints(
+            int numbers, int repeats, boolean ascending, @TempDir Path folder) {
+        PartialAggregate mode = new ModePartial(FieldType.INTEGER, ascending);
+        PartialAggregate count = new DistinctPartial(true, FieldType.INTEGER, ascending);
+        SortedPoints sorted =
+                new SortedPoints(Finish.MODE, FieldType.INTEGER, 0, PickedRow.NONE, ascending);
+        List<Long> all = new ArrayList<>(random.longs(numbers).boxed().toList());
+        try (Spill spill = new Spill(new SpillFolder(folder, 0), 20_000, () -> 0)) {
+            for (int round = 0; round < repeats; round++) {
+                Collections.shuffle(all, random);
+                long[] times = random.longs(numbers, 0, 1_000_000).sorted().toArray();
+                Column column = new Column(FieldType.INTEGER, Longs.toArray(all), null, null);
+                SeriesColumns run = new SeriesColumns(SERIES, times, new Column[] {column});
+                sorted.add(0, run, 0, 0, numbers);
+                for (PartialAggregate state : List.of(mode, count)) {
+                    state.add(0, run, 0, 0, numbers / 2);
+                    state.spill(0, spill);
+                    state.add(0, run, 0, numbers / 2, numbers);
+                }
+            }
+            assertThat(mode.results(0)).isEqualTo(sorted.results(0));
+            assertThat(count.results(0)).isEqualTo(Result.of((long) numbers));
+        }
+    }
+
+    @Test
+    void numbersThatRepeatOnlyFromShardToShardAreHeldOnce() {
+        add(2_000, Integer.MAX_VALUE);
+        DistinctValues merged = new DistinctValues(FieldType.INTEGER, true, true);
+        for (int shard = 0; shard < 50; shard++) {
+            merged.merge(0, values, 0);
+        }
+        assertThat(merged.heapBytes()).isLessThan(5 * values.heapBytes());
+        assertThat(ImmutableList.copyOf(merged.byValue(0)))
+                .hasSize(expected.size())
+                .allMatch(value -> value.count() == 50);
     }
 
     @Test
@@ -78,9 +124,10 @@ class DistinctValuesTest {
     void numbersThatRepeatAreHeldOnceAlsoAfterManyThatDidNot() {
         add(5_000, Integer.MAX_VALUE);
         add(50_000, 2_000);
-        long entryBytes = new DistinctTable(FieldType.INTEGER, true, true).entryBytes();
+        DistinctTable table = new DistinctTable(FieldType.INTEGER, true, true);
+        expected.values().forEach(value -> table.add(0, value));
 
-        assertThat(values.heapBytes()).isEqualTo(entryBytes * expected.size());
+        assertThat(values.heapBytes()).isEqualTo(table.heapBytes());
         assertThat(values.count(0)).isEqualTo(expected.size());
     }
 }

@@ -6,9 +6,12 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
+import io.annealdb.query.partial.NumberTally.Aggregate;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The values of a slot that are not in the {@link DistinctTable}: a list of numbers that did not
@@ -121,16 +124,46 @@ final class DistinctOverflow {
         nextCheck = FIRST_CHECK;
     }
 
-    /** With the numbers that the table has in that slot: gives each once, in any order. */
-    void tally(DistinctTable table, int slot, NumberTally.Visitor visitor) {
+    /** With the numbers that the table has in that slot: how often each occurs. */
+    NumberTally counts(DistinctTable table, int slot) {
+        NumberTally tally = tally(Aggregate.SUM, table, slot, DistinctValue::count);
+        listed.forEachNumbers(
+                (numbers, count) -> {
+                    for (int index = 0; index < count; index++) {
+                        tally.add(numbers[index], 1);
+                    }
+                });
+        return tally;
+    }
+
+    /** With the same: each number as if it had only its first row, in no particular order. */
+    Iterator<DistinctValue> firstRows(DistinctTable table, int slot) {
+        long flip = ascending ? 0 : -1; // turns the order of times round
+        NumberTally tally = tally(Aggregate.MIN, table, slot, value -> value.first() ^ flip);
+        listed.forEach(
+                (numbers, times, count) -> {
+                    for (int index = 0; index < count; index++) {
+                        tally.add(numbers[index], times[index] ^ flip);
+                    }
+                });
+        return tally.iterator((number, time) -> DistinctValue.once(number, time ^ flip));
+    }
+
+    /** Of all but the list, for which it has room. */
+    private NumberTally tally(
+            Aggregate aggregate,
+            DistinctTable table,
+            int slot,
+            ToLongFunction<DistinctValue> payload) {
         long expected = listed.count() + table.count(slot) + (runs == null ? 0 : runs.numbersMax());
-        NumberTally tally = NumberTally.of(expected, spill());
-        table.forEach(slot, value -> tally.add(value.number(), value.count()));
+        NumberTally tally = new NumberTally(aggregate, expected, spill());
+        Consumer<DistinctValue> add =
+                value -> tally.add(value.number(), payload.applyAsLong(value));
+        table.forEach(slot, add);
         if (runs != null) {
-            runs.forEach(value -> tally.add(value.number(), value.count()));
+            runs.forEach(add);
         }
-        listed.forEachNumbers(tally::addAll);
-        tally.finish(visitor);
+        return tally;
     }
 
     /** Adds the rows of some numbers to a slot of a table. */

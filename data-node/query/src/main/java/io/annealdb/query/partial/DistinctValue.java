@@ -21,7 +21,7 @@ record DistinctValue(long number, byte[] text, long count, long first, long last
 
     /** The order in which distinct() lists them. */
     static final Comparator<DistinctValue> BY_TIME =
-            Comparator.comparingLong(DistinctValue::first).thenComparing(BY_VALUE);
+            (a, b) -> a.first == b.first ? compareValue(a, b) : Long.compare(a.first, b.first);
 
     /** What {@link #write} takes for a number of one row. */
     static final int WRITTEN_BYTES_MIN = 3 * Long.BYTES + 2;

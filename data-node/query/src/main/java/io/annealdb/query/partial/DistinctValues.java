@@ -15,8 +15,8 @@ import java.util.function.LongPredicate;
 /**
  * The distinct values that the rows of each slot have. Strings, and numbers that repeat, are
  * counted in a {@link DistinctTable}. Other numbers are listed in a {@link DistinctOverflow}: a
- * large table would miss the processor's cache with each of them. For a result they are counted by
- * a {@link NumberTally}, and sorted only where it needs their order.
+ * large table would miss the processor's cache with each of them. For a result, a {@link
+ * NumberTally} finds the distinct ones among them.
  */
 final class DistinctValues {
     /** A number, its time, room to grow, and its copy in a {@link NumberTally}. */
@@ -166,7 +166,7 @@ final class DistinctValues {
             return byValue(slot);
         }
         MostFrequent most = new MostFrequent();
-        overflows[slot].tally(table, slot, most);
+        overflows[slot].counts(table, slot).forEach(most);
         if (!most.isTie()) {
             return Iterators.singletonIterator(
                     new DistinctValue(most.least(), null, most.count(), 0, 0));
@@ -188,13 +188,15 @@ final class DistinctValues {
         return some.byValue(0);
     }
 
-    /** Each value of a slot once, in the order of their first rows. */
+    /** Each value of a slot once, in the order of their first rows; counts may be wrong. */
     Iterator<DistinctValue> byTime(int slot) {
         if (!hasOverflow(slot)) {
             return table.sorted(slot, DistinctValue.BY_TIME);
         }
+        Iterator<DistinctValue> each =
+                type == FieldType.STRING ? byValue(slot) : overflows[slot].firstRows(table, slot);
         return new RecordSort<>(DistinctValue.FORM, overflows[slot].spill())
-                .sorted(byValue(slot), DistinctValue.BY_TIME);
+                .sorted(each, DistinctValue.BY_TIME);
     }
 
     /** How many there are in a slot. */
@@ -206,7 +208,7 @@ final class DistinctValues {
             return Iterators.size(byValue(slot));
         }
         long[] distinct = {0};
-        overflows[slot].tally(table, slot, (number, count) -> distinct[0]++);
+        overflows[slot].counts(table, slot).forEach((number, count) -> distinct[0]++);
         return distinct[0];
     }
 

@@ -6,16 +6,16 @@ import io.annealdb.query.Spill;
 import java.util.Arrays;
 
 /**
- * Numbers with their counts that wait for a {@link NumberTally}: in memory as far as it has room,
+ * Numbers with their payloads that wait for a {@link NumberTally}: in memory as far as it has room,
  * then in blocks on the statement's disk. For one thread.
  *
  * <pre>
- *   with a count of 1:  number
- *   otherwise:          ESCAPE │ number │ count
+ *   with a payload of 1:  number
+ *   otherwise:            ESCAPE │ number │ payload
  * </pre>
  */
 final class NumberPartition {
-    /** As a number it is written with its count, whatever that is. */
+    /** As a number it is written with its payload, whatever that is. */
     private static final long ESCAPE = Long.MIN_VALUE;
 
     private static final int RECORD_MAX = 3;
@@ -43,17 +43,17 @@ final class NumberPartition {
         return size;
     }
 
-    void add(long number, long count) {
+    void add(long number, long payload) {
         if (length > buffer.length - RECORD_MAX) {
             makeRoom();
         }
         size++;
-        if (count == 1 && number != ESCAPE) {
+        if (payload == 1 && number != ESCAPE) {
             buffer[length++] = number;
         } else {
             buffer[length++] = ESCAPE;
             buffer[length++] = number;
-            buffer[length++] = count;
+            buffer[length++] = payload;
         }
     }
 

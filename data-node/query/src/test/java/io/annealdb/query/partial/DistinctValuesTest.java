@@ -3,6 +3,7 @@ package io.annealdb.query.partial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -17,6 +18,7 @@ import io.annealdb.query.partial.SortedPoints.Finish;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -66,10 +68,12 @@ class DistinctValuesTest {
     /** Many tie in most of these, and in the last more than are remembered. */
     @ParameterizedTest
     @CsvSource({"3000, 1, true", "3000, 2, true", "3000, 3, false", "20000, 2, false"})
-    void modeAndCountAreThoseOfSortedPoints(
+    void resultsAreThoseOfAllPoints(
             int numbers, int repeats, boolean ascending, @TempDir Path folder) {
         PartialAggregate mode = new ModePartial(FieldType.INTEGER, ascending);
         PartialAggregate count = new DistinctPartial(true, FieldType.INTEGER, ascending);
+        PartialAggregate distinct = new DistinctPartial(false, FieldType.INTEGER, ascending);
+        Map<Long, Long> firstTimes = new TreeMap<>();
         SortedPoints sorted =
                 new SortedPoints(Finish.MODE, FieldType.INTEGER, 0, PickedRow.NONE, ascending);
         List<Long> all = new ArrayList<>(random.longs(numbers).boxed().toList());
@@ -80,7 +84,10 @@ class DistinctValuesTest {
                 Column column = new Column(FieldType.INTEGER, Longs.toArray(all), null, null);
                 SeriesColumns run = new SeriesColumns(SERIES, times, new Column[] {column});
                 sorted.add(0, run, 0, 0, numbers);
-                for (PartialAggregate state : List.of(mode, count)) {
+                for (int row = 0; row < numbers; row++) {
+                    firstTimes.merge(all.get(row), times[row], ascending ? Long::min : Long::max);
+                }
+                for (PartialAggregate state : List.of(mode, count, distinct)) {
                     state.add(0, run, 0, 0, numbers / 2);
                     state.spill(0, spill);
                     state.add(0, run, 0, numbers / 2, numbers);
@@ -88,6 +95,9 @@ class DistinctValuesTest {
             }
             assertThat(mode.results(0)).isEqualTo(sorted.results(0));
             assertThat(count.results(0)).isEqualTo(Result.of((long) numbers));
+            all.sort(
+                    Comparator.<Long, Long>comparing(firstTimes::get).thenComparing(Long::compare));
+            assertThat(Lists.transform(distinct.results(0), Result::value)).isEqualTo(all);
         }
     }
 

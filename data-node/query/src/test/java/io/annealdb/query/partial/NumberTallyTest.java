@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.query.Spill;
 import io.annealdb.query.SpillFolder;
+import io.annealdb.query.partial.NumberTally.Aggregate;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +31,7 @@ class NumberTallyTest {
         Map<Long, Long> added = new HashMap<>();
         Map<Long, Long> counted = new HashMap<>();
         try (Spill spill = new Spill(new SpillFolder(folder, 0), bytes, () -> 0)) {
-            NumberTally tally = NumberTally.of(expected, spill);
+            NumberTally tally = new NumberTally(Aggregate.SUM, expected, spill);
             for (int index = 0; index < numbers; index++) {
                 long number =
                         index > numbers / 2 && random.nextInt(4) == 0
@@ -40,7 +41,7 @@ class NumberTallyTest {
                 tally.add(number, count);
                 added.merge(number, count, Long::sum);
             }
-            tally.finish((number, count) -> assertThat(counted.put(number, count)).isNull());
+            tally.forEach((number, count) -> assertThat(counted.put(number, count)).isNull());
         }
         assertThat(counted.equals(added)).as("the counts of %d numbers", added.size()).isTrue();
     }

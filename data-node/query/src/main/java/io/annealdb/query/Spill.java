@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.nio.channels.FileChannel;
 import java.util.function.LongSupplier;
 
@@ -80,15 +81,8 @@ public final class Spill implements Closeable {
      * @return where they can be read
      * @throws QueryException if the disk takes no more
      */
-    public synchronized long append(long[] numbers, int count) {
-        long at = begin((long) count * Long.BYTES);
-        for (int from = 0; from < count; from += BUFFER_BYTES / Long.BYTES) {
-            int some = Math.min(count - from, BUFFER_BYTES / Long.BYTES);
-            buffer.clear();
-            buffer.asLongBuffer().put(numbers, from, some);
-            write(size, some * Long.BYTES);
-        }
-        return at;
+    public long append(long[] numbers, int count) {
+        return appendAll(count, numbers);
     }
 
     /** The same of bytes. */
@@ -100,10 +94,19 @@ public final class Spill implements Closeable {
 
     /** Appends so many numbers of each array, with nothing of another thread between them. */
     public synchronized long appendAll(int count, long[]... arrays) {
-        long at = size;
+        long at = begin((long) count * Long.BYTES * arrays.length);
+        LongBuffer some = buffer.clear().asLongBuffer();
         for (long[] numbers : arrays) {
-            append(numbers, count);
+            for (int from = 0, taken; from < count; from += taken) {
+                if (!some.hasRemaining()) {
+                    write(size, BUFFER_BYTES);
+                    some.clear();
+                }
+                taken = Math.min(count - from, some.remaining());
+                some.put(numbers, from, taken);
+            }
         }
+        write(size, some.position() * Long.BYTES);
         return at;
     }
 

@@ -23,7 +23,7 @@ final class DistinctOverflow {
     private static final int CHUNK_SHARE = 4;
 
     /** A shorter list is not worth a look at whether it repeats. */
-    private static final int FIRST_CHECK = 1 << 8;
+    private static final int FIRST_CHECK = 64;
 
     /** The list has grown by so much at the next look, at least and at most. */
     private static final double GROWTH_MIN = 1.25;
@@ -117,8 +117,9 @@ final class DistinctOverflow {
         }
     }
 
-    /** Writes the list to disk, and the table's values as a run. */
-    void spillTo(Spill spill, Iterator<DistinctValue> sorted) {
+    /** Writes the list to disk, and what the table has in that slot. */
+    void spillTo(Spill spill, DistinctTable table, int slot) {
+        Iterator<DistinctValue> sorted = table.listRareIn(listed, slot);
         listed.spillTo(spill);
         runs(spill).add(sorted);
         nextCheck = FIRST_CHECK;

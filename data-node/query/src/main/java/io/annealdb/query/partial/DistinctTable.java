@@ -5,6 +5,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +28,7 @@ final class DistinctTable {
     static final int TEXT_BYTES = 20;
 
     /** So many numbers of a slot are entered whether they repeat or not. */
-    private static final int FREE_ENTRIES = 64;
+    private static final int FREE_ENTRIES = 16;
 
     private final boolean floats;
     private final boolean ascending;
@@ -96,18 +97,35 @@ final class DistinctTable {
      * @return the first row that was not added, or {@code to}
      */
     int addWhileRoom(int slot, long[] times, Column column, int from, int to) {
-        long[] bits = column.bits();
         int row = from;
-        for (; row < to && hasRoom(slot); row++) {
-            if (column.has(row)) {
-                add(
-                        slot,
-                        Values.orderedByValue(floats, bits[row]),
-                        null,
-                        1,
-                        times[row],
-                        times[row]);
+        while (row < to && hasRoom(slot)) {
+            row = addKnown(slot, times, column, row, to);
+            if (row < to) {
+                long number = Values.orderedByValue(floats, column.bits()[row]);
+                add(slot, number, null, 1, times[row], times[row]);
+                row++;
             }
+        }
+        return row;
+    }
+
+    /** Returns the first row with a number that the slot does not have, or {@code to}. */
+    private int addKnown(int slot, long[] times, Column column, int from, int to) {
+        long[] bits = column.bits();
+        int hits = 0;
+        int row = from;
+        for (; row < to; row++) {
+            if (column.has(row)) {
+                int entry = table[place(slot, Values.orderedByValue(floats, bits[row]), null)];
+                if (entry == NONE) {
+                    break;
+                }
+                addRows(entry, 1, times[row], times[row]);
+                hits++;
+            }
+        }
+        if (hits > 0) {
+            credits[slot] += hits;
         }
         return row;
     }
@@ -220,7 +238,7 @@ final class DistinctTable {
         return new DistinctValue(
                 numbers[entry],
                 texts == null ? null : texts[entry],
-                counted ? counts[entry] : 1,
+                rows(entry),
                 firsts[entry],
                 counted ? lasts[entry] : firsts[entry]);
     }
@@ -235,12 +253,42 @@ final class DistinctTable {
     }
 
     Iterator<DistinctValue> byValue(int slot) {
+        return texts == null ? numbersByValue(slot, 0) : sorted(slot, DistinctValue.BY_VALUE);
+    }
+
+    /**
+     * Lists the numbers of a slot that have one or two rows, which are known by their times.
+     *
+     * @return the other values, in their order
+     */
+    Iterator<DistinctValue> listRareIn(HeldPoints list, int slot) {
         if (texts != null) {
-            return sorted(slot, DistinctValue.BY_VALUE);
+            return byValue(slot);
         }
+        boolean others = false;
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            if (rows(entry) > 2) {
+                others = true;
+                continue;
+            }
+            list.add(numbers[entry], firsts[entry], null);
+            if (rows(entry) == 2) {
+                list.add(numbers[entry], lasts[entry], null);
+            }
+        }
+        return others ? numbersByValue(slot, 2) : Collections.emptyIterator();
+    }
+
+    private long rows(int entry) {
+        return counted ? counts[entry] : 1;
+    }
+
+    private Iterator<DistinctValue> numbersByValue(int slot, long rowsAbove) {
         NumberPairs pairs = new NumberPairs(count(slot));
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
-            pairs.add(numbers[entry], entry);
+            if (rows(entry) > rowsAbove) {
+                pairs.add(numbers[entry], entry);
+            }
         }
         return pairs.sorted((number, entry) -> at((int) entry));
     }

@@ -22,11 +22,14 @@ final class DistinctValues {
     /** A number, its time, room to grow, and its copy in a {@link NumberTally}. */
     private static final int LISTED_BYTES = 32;
 
+    /** Of a list, beside its numbers. */
+    private static final int LIST_BYTES = 200;
+
     private final FieldType type;
     private final boolean ascending;
     private final DistinctTable table;
     private DistinctOverflow[] overflows = {}; // by slot; null where the table has all
-    private long listed; // in memory
+    private long listedBytes;
 
     /**
      * @param ascending the statement's order of time
@@ -40,12 +43,16 @@ final class DistinctValues {
 
     /** What those in memory take, about. */
     long heapBytes() {
-        return table.heapBytes() + LISTED_BYTES * listed;
+        return table.heapBytes() + listedBytes;
     }
 
     /** The same of one slot. */
     long heapBytes(int slot) {
-        return table.heapBytes(slot) + (long) LISTED_BYTES * listed(slot);
+        return table.heapBytes(slot) + listedBytes(slot);
+    }
+
+    private long listedBytes(int slot) {
+        return listed(slot) == 0 ? 0 : LIST_BYTES + (long) LISTED_BYTES * listed(slot);
     }
 
     private int listed(int slot) {
@@ -92,16 +99,16 @@ final class DistinctValues {
     private void addNumbers(int slot, long[] times, Column column, int from, int to) {
         int row = table.addWhileRoom(slot, times, column, from, to);
         if (row < to) {
-            listed -= listed(slot);
+            listedBytes -= listedBytes(slot);
             overflow(slot).list(type == FieldType.FLOAT, times, column, row, to);
             settle(slot);
         }
     }
 
-    /** After a list has grown, whose numbers were taken off {@link #listed} before. */
+    /** After a list has grown, which was taken off {@link #listedBytes} before. */
     private void settle(int slot) {
         overflows[slot].moveIfRepeating(table, slot);
-        listed += overflows[slot].held();
+        listedBytes += listedBytes(slot);
         if (overflows[slot].isEmpty()) {
             overflows[slot] = null;
         }
@@ -121,7 +128,7 @@ final class DistinctValues {
         if (text != null || count > 1 || table.hasRoom(slot)) {
             table.add(slot, number, text, count, first, last);
         } else {
-            listed -= listed(slot);
+            listedBytes -= listedBytes(slot);
             overflow(slot).list(number, first);
             settle(slot);
         }
@@ -131,7 +138,7 @@ final class DistinctValues {
     void merge(int slot, DistinctValues others, int otherSlot) {
         others.table.forEach(otherSlot, value -> add(slot, value));
         if (others.hasOverflow(otherSlot)) {
-            listed -= listed(slot);
+            listedBytes -= listedBytes(slot);
             overflow(slot).addAll(others.overflows[otherSlot]);
             settle(slot);
         }
@@ -140,8 +147,8 @@ final class DistinctValues {
     /** Writes those of a slot to disk that are in memory. */
     void spill(int slot, Spill spill) {
         if (any(slot)) {
-            listed -= listed(slot);
-            overflow(slot).spillTo(spill, table.byValue(slot));
+            listedBytes -= listedBytes(slot);
+            overflow(slot).spillTo(spill, table, slot);
         }
         if (table.any(slot)) {
             table.clear(slot);
@@ -185,7 +192,7 @@ final class DistinctValues {
                     }
                 });
         overflows[slot].addTo(some, 0, wanted);
-        return some.byValue(0);
+        return some.modeCandidates(0);
     }
 
     /** Each value of a slot once, in the order of their first rows; counts may be wrong. */
@@ -243,7 +250,7 @@ final class DistinctValues {
                 throw new MalformedException("values on the disk of another node");
             }
             overflow(slot).load(in, spill);
-            listed += listed(slot);
+            listedBytes += listedBytes(slot);
         }
         for (int left = in.readCount(in.remaining(), "values"); left > 0; left--) {
             add(slot, DistinctValue.read(in));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Databases in memory, laid out as a cluster lays them out: groups are slices of time, and a series
@@ -210,7 +211,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     }
 
     int subqueries() {
-        return shards().mapToInt(FakeShard::subqueries).sum();
+        return peers().mapToInt(FakePeer::subqueries).sum();
     }
 
     /** From here on its shards have too much for a short read. */
@@ -220,25 +221,25 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     }
 
     int totals() {
-        return shards().mapToInt(FakeShard::totals).sum();
+        return peers().mapToInt(FakePeer::totals).sum();
     }
 
     long totalsBytes() {
-        return shards().mapToLong(FakeShard::totalsBytes).sum();
+        return peers().mapToLong(FakePeer::sentBytes).sum();
     }
 
     /** Whether no shard is computing totals. */
     boolean isIdle() {
-        return shards().noneMatch(FakeShard::isTotaling);
+        return peers().noneMatch(FakePeer::isBusy);
     }
 
     FakeCluster servedIn(QueryMemory memory) {
-        shards().forEach(shard -> shard.serveIn(memory));
+        peers().forEach(peer -> peer.serveIn(memory));
         return this;
     }
 
     void ignoreQuantilePassesInOneShard() {
-        shards().findFirst().orElseThrow().ignoreQuantilePasses();
+        peers().findFirst().orElseThrow().ignoreQuantilePasses();
     }
 
     int questions() {
@@ -270,7 +271,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
         return shards().mapToInt(FakeShard::rowsScanned).sum();
     }
 
-    private java.util.stream.Stream<FakeShard> shards() {
+    private Stream<FakePeer> peers() {
+        return shards().map(FakeShard::peer);
+    }
+
+    private Stream<FakeShard> shards() {
         return databases.values().stream()
                 .flatMap(policies -> policies.values().stream())
                 .flatMap(groups -> groups.values().stream())

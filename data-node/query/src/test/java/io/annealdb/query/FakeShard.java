@@ -22,11 +22,7 @@ import io.annealdb.points.ShardContent;
 import io.annealdb.points.TagValue;
 import io.annealdb.points.TimeRange;
 import io.annealdb.points.codec.PredicateCodec;
-import io.annealdb.query.exec.Aggregation;
-import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.HashSlot;
-import io.annealdb.query.exec.QuantilePass;
-import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.exec.TotalsQuestion;
@@ -58,22 +54,17 @@ final class FakeShard implements ShardSource, ShardContent {
     private final int runLength;
     private final SortedMap<SeriesKey, NavigableMap<Long, Map<String, FieldValue>>> points =
             new TreeMap<>();
+    private final FakePeer peer = new FakePeer();
     private HashSlot slot = HashSlot.ALL;
     private int opened;
     private int closed;
     private int scans;
     private int rowsScanned;
     private int openScans;
-    private int totals;
-    private int subqueries;
     private int questions;
     private int passes;
     private boolean countsExactly = true;
     private boolean large;
-    private boolean totaling;
-    private boolean ignoresPasses;
-    private long totalsBytes;
-    private QueryMemory served; // null: there is no bound
     private long pagesBytes;
     private int widestScan;
 
@@ -112,14 +103,8 @@ final class FakeShard implements ShardSource, ShardContent {
         return questions;
     }
 
-    /** How often it has aggregated its rows itself. */
-    int totals() {
-        return totals;
-    }
-
-    /** How often these were the rows of a subquery. */
-    int subqueries() {
-        return subqueries;
+    FakePeer peer() {
+        return peer;
     }
 
     int openScans() {
@@ -299,7 +284,8 @@ final class FakeShard implements ShardSource, ShardContent {
         return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
                 .filter(
                         estimate ->
-                                (!large || totaling) && series(scan.series()).size() <= seriesMax);
+                                (!large || peer.isBusy())
+                                        && series(scan.series()).size() <= seriesMax);
     }
 
     /** From here on it answers no short read. */
@@ -364,75 +350,11 @@ final class FakeShard implements ShardSource, ShardContent {
     @SuppressWarnings("unchecked") // totals for totals
     public <A> A ask(Question<A> question) {
         questions++;
-        if (!(question instanceof TotalsQuestion asked)) {
-            return question.answer(this, Question.Means.ALONE);
-        }
-        totals++;
-        subqueries += asked.what().subquery().isPresent() ? 1 : 0;
-        Aggregation there = Aggregation.decode(asked.what().encode());
-        QuantilePass pass = ignoresPasses ? QuantilePass.WHOLE : sent(asked.pass());
-        totaling = true;
-        try {
-            TotalsQuestion received = new TotalsQuestion(asked.series(), there).in(pass);
-            return (A)
-                    (served == null
-                            ? sent(asked.what(), received.answer(this, Question.Means.ALONE))
-                            : served(asked.what(), received));
-        } finally {
-            totaling = false;
-        }
+        return question instanceof TotalsQuestion asked
+                ? (A) peer.answer(asked, this)
+                : question.answer(this, Question.Means.ALONE);
     }
 
-    private GroupTotals served(Aggregation what, TotalsQuestion question) {
-        try (QueryMemory.Room room = served.enter()) {
-            Question.Means means =
-                    new Question.Means(work -> {}, 1, Holding.of(room::take, room::spill));
-            return sent(what, question.within(room.share()).answer(this, means));
-        }
-    }
-
-    /** From here on it computes totals as a peer does; too many values are an exception. */
-    void serveIn(QueryMemory memory) {
-        served = memory;
-    }
-
-    private static QuantilePass sent(QuantilePass pass) {
-        return pass == QuantilePass.WHOLE
-                ? pass
-                : new QuantilePass(
-                        pass.sampled(),
-                        pass.tails(),
-                        pass.ranges().map(some -> QuantileRanges.decode(some.encode())),
-                        pass.picked(),
-                        pass.shardBuckets());
-    }
-
-    /** As a node of an earlier release. */
-    void ignoreQuantilePasses() {
-        ignoresPasses = true;
-    }
-
-    boolean isTotaling() {
-        return totaling;
-    }
-
-    long totalsBytes() {
-        return totalsBytes;
-    }
-
-    private GroupTotals sent(Aggregation what, GroupTotals totals) {
-        GroupTotals arrived = new GroupTotals(what, bytes -> {});
-        totals.encode(64)
-                .forEachRemaining(
-                        part -> {
-                            totalsBytes += part.length;
-                            arrived.merge(GroupTotals.decode(what, part));
-                        });
-        totals.close();
-        return arrived;
-    }
-
-    /** One part, whose runs are offered as summaries first, as blocks are. */
     /** Counts as no scan: the engine knows it from its indexes. */
     @Override
     public NameSource namesBetween(long minTime, long maxTime) {
@@ -481,6 +403,7 @@ final class FakeShard implements ShardSource, ShardContent {
                         .orElse(scan);
     }
 
+    /** One part, whose runs are offered as summaries first, as blocks are. */
     @Override
     public List<Part> parts(Scan scan, int partsMax) {
         return List.of(

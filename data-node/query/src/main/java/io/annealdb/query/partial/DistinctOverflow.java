@@ -5,6 +5,7 @@ import com.google.common.primitives.Doubles;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
+import io.annealdb.points.digest.ItemHash;
 import io.annealdb.query.Spill;
 import io.annealdb.query.partial.NumberTally.Aggregate;
 import java.util.Iterator;
@@ -81,7 +82,7 @@ final class DistinctOverflow {
     private static int estimateDistinct(long[] numbers, int count) {
         long[] bitmap = new long[1 + count / (Long.SIZE / BITS_A_NUMBER)];
         for (int index = 0; index < count; index++) {
-            long hash = NumberTally.hash(numbers[index], 0);
+            long hash = ItemHash.mix(numbers[index]);
             bitmap[(int) ((hash >>> Integer.SIZE) * bitmap.length >>> Integer.SIZE)] |= 1L << hash;
         }
         int distinct = 0;

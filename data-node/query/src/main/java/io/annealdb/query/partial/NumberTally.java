@@ -3,6 +3,7 @@ package io.annealdb.query.partial;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.math.IntMath;
 import com.google.common.primitives.Longs;
+import io.annealdb.points.digest.ItemHash;
 import io.annealdb.query.Spill;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -25,9 +26,6 @@ final class NumberTally {
 
     /** The part of what the statement may hold that the partitions of one pass take. */
     private static final int MEMORY_SHARE = 8;
-
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
-    private static final long SCRAMBLE = 0xC2B2AE3D27D4EB4FL;
 
     /** What becomes of the payloads of one number. */
     enum Aggregate {
@@ -73,7 +71,7 @@ final class NumberTally {
 
     /** A payload of 1 takes no room in a partition. */
     void add(long number, long payload) {
-        long hash = hash(number, pass);
+        long hash = ItemHash.mix(number + pass); // unrelated to that of the pass before
         int mask = places.length - 1;
         int place = (int) (hash >>> Long.numberOfLeadingZeros(mask));
         for (; places[place] != 0; place = place + 1 & mask) {
@@ -91,13 +89,6 @@ final class NumberTally {
         } else {
             partition(hash).add(number, payload);
         }
-    }
-
-    /** All bits of it depend on all of the number; hashes of different seeds are unrelated. */
-    static long hash(long number, int seed) {
-        long mixed = (number ^ number >>> Integer.SIZE) * SPREAD + seed;
-        mixed = (mixed ^ mixed >>> Integer.SIZE) * SCRAMBLE;
-        return mixed ^ mixed >>> Integer.SIZE;
     }
 
     private NumberPartition partition(long hash) {

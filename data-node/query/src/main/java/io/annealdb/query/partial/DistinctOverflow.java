@@ -159,30 +159,32 @@ final class DistinctOverflow {
             ToLongFunction<DistinctValue> payload) {
         long expected = listed.count() + table.count(slot) + (runs == null ? 0 : runs.numbersMax());
         NumberTally tally = new NumberTally(aggregate, expected, spill());
-        Consumer<DistinctValue> add =
-                value -> tally.add(value.number(), payload.applyAsLong(value));
-        table.forEach(slot, add);
-        if (runs != null) {
-            runs.forEach(add);
-        }
+        forEachCounted(table, slot, value -> tally.add(value.number(), payload.applyAsLong(value)));
         return tally;
     }
 
-    /** Adds the rows of some numbers to a slot of a table. */
-    void addTo(DistinctTable table, int slot, LongPredicate wanted) {
+    private void forEachCounted(DistinctTable table, int slot, Consumer<DistinctValue> visitor) {
+        table.forEach(slot, visitor);
         if (runs != null) {
-            runs.forEach(
-                    value -> {
-                        if (wanted.test(value.number())) {
-                            table.add(slot, value);
-                        }
-                    });
+            runs.forEach(visitor);
         }
+    }
+
+    /** With what the table has in that slot: adds the rows of some numbers to slot 0 of another. */
+    void addTo(DistinctTable other, LongPredicate wanted, DistinctTable table, int slot) {
+        forEachCounted(
+                table,
+                slot,
+                value -> {
+                    if (wanted.test(value.number())) {
+                        other.add(0, value);
+                    }
+                });
         listed.forEach(
                 (numbers, times, count) -> {
                     for (int index = 0; index < count; index++) {
                         if (wanted.test(numbers[index])) {
-                            table.add(slot, numbers[index], null, 1, times[index], times[index]);
+                            other.add(0, numbers[index], null, 1, times[index], times[index]);
                         }
                     }
                 });

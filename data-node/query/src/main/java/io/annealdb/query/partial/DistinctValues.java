@@ -184,14 +184,7 @@ final class DistinctValues {
     private Iterator<DistinctValue> byValue(int slot, long[] sortedNumbers) {
         LongPredicate wanted = number -> Arrays.binarySearch(sortedNumbers, number) >= 0;
         DistinctTable some = new DistinctTable(type, ascending, true);
-        table.forEach(
-                slot,
-                value -> {
-                    if (wanted.test(value.number())) {
-                        some.add(0, value);
-                    }
-                });
-        overflows[slot].addTo(some, 0, wanted);
+        overflows[slot].addTo(some, wanted, table, slot);
         return some.modeCandidates(0);
     }
 

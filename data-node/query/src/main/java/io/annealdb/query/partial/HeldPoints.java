@@ -62,10 +62,12 @@ final class HeldPoints {
 
     /** Adds the rows that have a value, each as {@link Values#orderedByValue} has it. */
     void add(boolean floats, long[] rowTimes, Column column, int from, int to) {
-        grow(size + to - from);
         long[] bits = column.bits();
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
+                if (size == numbers.length) {
+                    grow(size + (column.present() == null ? to - row : 1));
+                }
                 numbers[size] = Values.orderedByValue(floats, bits[row]);
                 times[size++] = rowTimes[row];
             }

@@ -8,5 +8,6 @@
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-points</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
+    <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
   </dependencies>
 </project>

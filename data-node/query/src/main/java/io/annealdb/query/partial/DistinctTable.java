@@ -1,6 +1,7 @@
 package io.annealdb.query.partial;
 
 import com.google.common.collect.Iterators;
+import com.google.common.math.IntMath;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * A hash table of distinct values. One serves all slots, since there may be very many with a value
- * or two. A slot gets room for one more number with each row that repeats one.
+ * or two. A slot gets room for one more value with each row that repeats one.
  */
 final class DistinctTable {
     private static final int NONE = -1;
@@ -27,23 +28,25 @@ final class DistinctTable {
     /** An array of bytes, beside these. */
     static final int TEXT_BYTES = 20;
 
-    /** So many numbers of a slot are entered whether they repeat or not. */
+    /** So many values of a slot are entered whether they repeat or not. */
     private static final int FREE_ENTRIES = 16;
 
-    private final boolean floats;
+    private static final int FIRST_ROOM = 8;
+
+    private final FieldType type;
     private final boolean ascending;
     private final boolean counted;
     private int size;
-    private int[] slots = new int[8];
-    private long[] numbers = new long[8]; // hashes, where values are strings
+    private int[] slots;
+    private long[] numbers; // hashes, where values are strings
     private byte[][] texts; // null where they are not
-    private long[] firsts = new long[8];
+    private long[] firsts;
     private long[] lasts; // null unless values are counted
     private long[] counts; // as lasts
-    private int[] before = new int[8]; // the entry of the same slot that was made before
+    private int[] before; // the entry of the same slot that was made before
     private int[] newest = {}; // entry, by slot
     private long[] credits = {}; // by slot: rows that repeated a value, less the entries
-    private int[] table = filled(16); // entry at each hash place
+    private int[] table; // entry at each hash place
     private long heapBytes;
 
     /**
@@ -51,13 +54,36 @@ final class DistinctTable {
      * @param counted whether it matters how many rows have a value, and which is the last
      */
     DistinctTable(FieldType type, boolean ascending, boolean counted) {
+        this(type, ascending, counted, FIRST_ROOM);
+    }
 
-        this.floats = type == FieldType.FLOAT;
+    private DistinctTable(FieldType type, boolean ascending, boolean counted, int room) {
+        this.type = type;
         this.ascending = ascending;
         this.counted = counted;
-        this.texts = type == FieldType.STRING ? new byte[8][] : null;
-        this.lasts = counted ? new long[8] : null;
-        this.counts = counted ? new long[8] : null;
+        this.slots = new int[room];
+        this.numbers = new long[room];
+        this.texts = type == FieldType.STRING ? new byte[room][] : null;
+        this.firsts = new long[room];
+        this.lasts = counted ? new long[room] : null;
+        this.counts = counted ? new long[room] : null;
+        this.before = new int[room];
+        this.table = filled(IntMath.ceilingPowerOfTwo(2 * room));
+    }
+
+    /** Another one of the same call, with room for so many values before it grows. */
+    DistinctTable empty(int room) {
+        return new DistinctTable(type, ascending, counted, Math.max(1, room));
+    }
+
+    /** How many values have been entered, in all slots. */
+    int size() {
+        return size;
+    }
+
+    /** What so many strings would take, with so many bytes together. */
+    long heapBytesOfTexts(long count, long bytes) {
+        return count * (entryBytes() + TEXT_BYTES) + bytes;
     }
 
     /** What those in memory take, about. */
@@ -101,8 +127,8 @@ final class DistinctTable {
         while (row < to && hasRoom(slot)) {
             row = addKnown(slot, times, column, row, to);
             if (row < to) {
-                long number = Values.orderedByValue(floats, column.bits()[row]);
-                add(slot, number, null, 1, times[row], times[row]);
+                long number = Values.orderedByValue(type == FieldType.FLOAT, column.bits()[row]);
+                add(slot, number, 1, times[row], times[row]);
                 row++;
             }
         }
@@ -112,6 +138,7 @@ final class DistinctTable {
     /** Returns the first row with a number that the slot does not have, or {@code to}. */
     private int addKnown(int slot, long[] times, Column column, int from, int to) {
         long[] bits = column.bits();
+        boolean floats = type == FieldType.FLOAT;
         int hits = 0;
         int row = from;
         for (; row < to; row++) {
@@ -130,21 +157,34 @@ final class DistinctTable {
         return row;
     }
 
-    /** Whether a slot's numbers have repeated enough for another one. */
+    /** Whether a slot's values have repeated enough for another one. */
     boolean hasRoom(int slot) {
         return slot >= credits.length || credits[slot] > -FREE_ENTRIES;
     }
 
     /** With room or without. The parameters are those of a {@link DistinctValue}. */
-    void add(int slot, long number, byte[] text, long count, long first, long last) {
-        int place = place(slot, number, text);
-        int entry = table[place] != NONE ? table[place] : enter(place, slot, number, text);
+    void add(int slot, long number, long count, long first, long last) {
+        int place = place(slot, number, null);
+        int entry = table[place] != NONE ? table[place] : enter(place, slot, number, null);
         addRows(entry, count, first, last);
         credits[slot] += count;
     }
 
-    void add(int slot, DistinctValue value) {
-        add(slot, value.number(), value.text(), value.count(), value.first(), value.last());
+    /** The same of a string with its hash. */
+    void add(int slot, long hash, TextEntry text) {
+        int place = place(slot, hash, text);
+        int entry = table[place] != NONE ? table[place] : enter(place, slot, hash, text.text());
+        addRows(entry, text.count(), text.first(), text.last());
+        credits[slot] += text.count();
+    }
+
+    /** Returns false if the slot does not have that string. */
+    boolean addIfKnown(int slot, long hash, TextEntry text) {
+        int entry = table[place(slot, hash, text)];
+        if (entry != NONE) {
+            addRows(entry, text.count(), text.first(), text.last());
+        }
+        return entry != NONE;
     }
 
     private int enter(int place, int slot, long number, byte[] text) {
@@ -193,27 +233,35 @@ final class DistinctTable {
         table = filled(table.length * 2);
         for (int entry = 0; entry < size; entry++) {
             if (slots[entry] != NONE) {
-                byte[] text = texts == null ? null : texts[entry];
-                table[place(slots[entry], numbers[entry], text)] = entry;
+                int place = firstPlace(slots[entry], numbers[entry]);
+                while (table[place] != NONE) {
+                    place = place + 1 & table.length - 1;
+                }
+                table[place] = entry;
             }
         }
     }
 
-    private int place(int slot, long number, byte[] text) {
+    private int firstPlace(int slot, long number) {
         long mixed = (number ^ slot * 0xC2B2AE3D27D4EB4FL) * 0x9E3779B97F4A7C15L;
-        int mask = table.length - 1;
         // The top bits: floats that are whole numbers differ in no low one.
-        int place = (int) (mixed >>> Long.numberOfLeadingZeros(mask));
+        return (int) (mixed >>> Long.numberOfLeadingZeros(table.length - 1));
+    }
+
+    /** That of a value, or the free one where it belongs. */
+    private int place(int slot, long number, TextEntry text) {
+        int mask = table.length - 1;
+        int place = firstPlace(slot, number);
         while (table[place] != NONE && !isOf(table[place], slot, number, text)) {
             place = place + 1 & mask;
         }
         return place;
     }
 
-    private boolean isOf(int entry, int slot, long number, byte[] text) {
+    private boolean isOf(int entry, int slot, long number, TextEntry text) {
         return numbers[entry] == number
                 && slots[entry] == slot
-                && (text == null || Arrays.equals(texts[entry], text));
+                && (text == null || text.is(texts[entry]));
     }
 
     private void addRows(int entry, long count, long first, long last) {
@@ -234,13 +282,25 @@ final class DistinctTable {
         }
     }
 
+    /** The same of strings, without an object for each. */
+    void forEachText(int slot, Consumer<TextEntry> visitor) {
+        TextEntry text = new TextEntry();
+        for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
+            visitor.accept(text.of(texts[entry], rows(entry), firsts[entry], last(entry)));
+        }
+    }
+
+    private long last(int entry) {
+        return counted ? lasts[entry] : firsts[entry];
+    }
+
     private DistinctValue at(int entry) {
         return new DistinctValue(
                 numbers[entry],
                 texts == null ? null : texts[entry],
                 rows(entry),
                 firsts[entry],
-                counted ? lasts[entry] : firsts[entry]);
+                last(entry));
     }
 
     /** Of a slot that has values. */
@@ -262,9 +322,6 @@ final class DistinctTable {
      * @return the other values, in their order
      */
     Iterator<DistinctValue> listRareIn(HeldPoints list, int slot) {
-        if (texts != null) {
-            return byValue(slot);
-        }
         boolean others = false;
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
             if (rows(entry) > 2) {
@@ -294,13 +351,19 @@ final class DistinctTable {
     }
 
     Iterator<DistinctValue> sorted(int slot, Comparator<DistinctValue> order) {
+        DistinctValue[] held = values(slot);
+        Arrays.sort(held, order);
+        return Iterators.forArray(held);
+    }
+
+    /** In the order in which they were entered. */
+    DistinctValue[] values(int slot) {
         int count = count(slot);
         DistinctValue[] held = new DistinctValue[count];
         for (int entry = newest(slot); entry != NONE; entry = before[entry]) {
             held[--count] = at(entry);
         }
-        Arrays.sort(held, order);
-        return Iterators.forArray(held);
+        return held;
     }
 
     /** The most frequent values in their order; only the least where none repeats. */

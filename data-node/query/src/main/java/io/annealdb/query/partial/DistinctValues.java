@@ -1,6 +1,5 @@
 package io.annealdb.query.partial;
 
-import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -10,24 +9,22 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.function.LongPredicate;
 
 /**
- * The distinct values that the rows of each slot have. Strings, and numbers that repeat, are
- * counted in a {@link DistinctTable}. Other numbers are listed in a {@link DistinctOverflow}: a
- * large table would miss the processor's cache with each of them. For a result, a {@link
- * NumberTally} finds the distinct ones among them.
+ * The distinct values that the rows of each slot have. Those that repeat are counted in a {@link
+ * DistinctTable}. Others are listed in a {@link DistinctOverflow}: a large table would miss the
+ * processor's cache with each of them.
  */
 final class DistinctValues {
-    /** A number, its time, room to grow, and its copy in a {@link NumberTally}. */
-    private static final int LISTED_BYTES = 32;
-
-    /** Of a list, beside its numbers. */
-    private static final int LIST_BYTES = 200;
+    /**
+     * A longer string is not listed: the table needs no copy of it, and adds little to its size.
+     */
+    private static final int LISTED_TEXT_BYTES_MAX = 256;
 
     private final FieldType type;
     private final boolean ascending;
     private final DistinctTable table;
+    private final TextEntry entry = new TextEntry();
     private DistinctOverflow[] overflows = {}; // by slot; null where the table has all
     private long listedBytes;
 
@@ -52,11 +49,7 @@ final class DistinctValues {
     }
 
     private long listedBytes(int slot) {
-        return listed(slot) == 0 ? 0 : LIST_BYTES + (long) LISTED_BYTES * listed(slot);
-    }
-
-    private int listed(int slot) {
-        return hasOverflow(slot) ? overflows[slot].held() : 0;
+        return hasOverflow(slot) ? overflows[slot].heapBytes() : 0;
     }
 
     boolean any(int slot) {
@@ -72,7 +65,8 @@ final class DistinctValues {
             overflows = Arrays.copyOf(overflows, Math.max(slot + 1, 2 * overflows.length));
         }
         if (overflows[slot] == null) {
-            overflows[slot] = new DistinctOverflow(ascending);
+            overflows[slot] =
+                    type == FieldType.STRING ? new TextOverflow() : new NumberOverflow(ascending);
         }
         return overflows[slot];
     }
@@ -87,61 +81,79 @@ final class DistinctValues {
     }
 
     private void addTexts(int slot, long[] times, Column column, int from, int to) {
+        listedBytes -= listedBytes(slot);
         for (int row = from; row < to; row++) {
             if (column.has(row)) {
                 byte[] text = column.texts()[(int) column.bits()[row]];
-                // The hash is sent with the string: all releases have to compute the same.
-                table.add(slot, Arrays.hashCode(text), text, 1, times[row], times[row]);
+                addText(slot, entry.of(text, 1, times[row], times[row]));
             }
         }
+        settle(slot);
     }
 
     private void addNumbers(int slot, long[] times, Column column, int from, int to) {
         int row = table.addWhileRoom(slot, times, column, from, to);
         if (row < to) {
             listedBytes -= listedBytes(slot);
-            overflow(slot).list(type == FieldType.FLOAT, times, column, row, to);
+            ((NumberOverflow) overflow(slot)).list(type == FieldType.FLOAT, times, column, row, to);
             settle(slot);
         }
     }
 
-    /** After a list has grown, which was taken off {@link #listedBytes} before. */
+    /** After a list may have grown, which was taken off {@link #listedBytes} before. */
     private void settle(int slot) {
-        overflows[slot].moveIfRepeating(table, slot);
-        listedBytes += listedBytes(slot);
-        if (overflows[slot].isEmpty()) {
-            overflows[slot] = null;
+        if (hasOverflow(slot)) {
+            overflows[slot].moveIfRepeating(table, slot);
+            listedBytes += listedBytes(slot);
+            if (overflows[slot].isEmpty()) {
+                overflows[slot] = null;
+            }
         }
     }
 
     /** Adds rows of one number. */
     void addEqual(int slot, long bits, int rows, long minTime, long maxTime) {
         long number = Values.orderedByValue(type == FieldType.FLOAT, bits);
-        add(slot, number, null, rows, ascending ? minTime : maxTime, ascending ? maxTime : minTime);
+        listedBytes -= listedBytes(slot);
+        addNumber(slot, number, rows, ascending ? minTime : maxTime, ascending ? maxTime : minTime);
+        settle(slot);
     }
 
     private void add(int slot, DistinctValue value) {
-        add(slot, value.number(), value.text(), value.count(), value.first(), value.last());
+        if ((type == FieldType.STRING) != (value.text() != null)) {
+            throw new MalformedException("a distinct value that is no " + type);
+        }
+        if (type == FieldType.STRING) {
+            addText(slot, entry.of(value));
+        } else {
+            addNumber(slot, value.number(), value.count(), value.first(), value.last());
+        }
     }
 
-    private void add(int slot, long number, byte[] text, long count, long first, long last) {
-        if (text != null || count > 1 || table.hasRoom(slot)) {
-            table.add(slot, number, text, count, first, last);
+    private void addText(int slot, TextEntry text) {
+        if (table.hasRoom(slot) || text.count() > 1 || text.length() > LISTED_TEXT_BYTES_MAX) {
+            table.add(slot, text.hash(), text);
         } else {
-            listedBytes -= listedBytes(slot);
-            overflow(slot).list(number, first);
-            settle(slot);
+            ((TextOverflow) overflow(slot)).list(text);
+        }
+    }
+
+    private void addNumber(int slot, long number, long count, long first, long last) {
+        if (table.hasRoom(slot) || count > 1) {
+            table.add(slot, number, count, first, last);
+        } else {
+            ((NumberOverflow) overflow(slot)).list(number, first);
         }
     }
 
     /** Adds the values of another state of the same call. */
     void merge(int slot, DistinctValues others, int otherSlot) {
+        listedBytes -= listedBytes(slot);
         others.table.forEach(otherSlot, value -> add(slot, value));
         if (others.hasOverflow(otherSlot)) {
-            listedBytes -= listedBytes(slot);
             overflow(slot).addAll(others.overflows[otherSlot]);
-            settle(slot);
         }
+        settle(slot);
     }
 
     /** Writes those of a slot to disk that are in memory. */
@@ -157,8 +169,7 @@ final class DistinctValues {
 
     /** Each value of a slot once, in their order. */
     Iterator<DistinctValue> byValue(int slot) {
-        Iterator<DistinctValue> counted = table.byValue(slot);
-        return hasOverflow(slot) ? overflows[slot].merged(counted) : counted;
+        return hasOverflow(slot) ? overflows[slot].byValue(table, slot) : table.byValue(slot);
     }
 
     /**
@@ -166,26 +177,9 @@ final class DistinctValues {
      * wrong times.
      */
     Iterator<DistinctValue> modeCandidates(int slot) {
-        if (!hasOverflow(slot)) {
-            return table.modeCandidates(slot);
-        }
-        if (type == FieldType.STRING) {
-            return byValue(slot);
-        }
-        MostFrequent most = new MostFrequent();
-        overflows[slot].counts(table, slot).forEach(most);
-        if (!most.isTie()) {
-            return Iterators.singletonIterator(
-                    new DistinctValue(most.least(), null, most.count(), 0, 0));
-        }
-        return most.hasAllTied() ? byValue(slot, most.tied()) : byValue(slot);
-    }
-
-    private Iterator<DistinctValue> byValue(int slot, long[] sortedNumbers) {
-        LongPredicate wanted = number -> Arrays.binarySearch(sortedNumbers, number) >= 0;
-        DistinctTable some = new DistinctTable(type, ascending, true);
-        overflows[slot].addTo(some, wanted, table, slot);
-        return some.modeCandidates(0);
+        return hasOverflow(slot)
+                ? overflows[slot].modeCandidates(table, slot)
+                : table.modeCandidates(slot);
     }
 
     /** Each value of a slot once, in the order of their first rows; counts may be wrong. */
@@ -193,23 +187,13 @@ final class DistinctValues {
         if (!hasOverflow(slot)) {
             return table.sorted(slot, DistinctValue.BY_TIME);
         }
-        Iterator<DistinctValue> each =
-                type == FieldType.STRING ? byValue(slot) : overflows[slot].firstRows(table, slot);
         return new RecordSort<>(DistinctValue.FORM, overflows[slot].spill())
-                .sorted(each, DistinctValue.BY_TIME);
+                .sorted(overflows[slot].firstRows(table, slot), DistinctValue.BY_TIME);
     }
 
     /** How many there are in a slot. */
     long count(int slot) {
-        if (!hasOverflow(slot)) {
-            return table.count(slot);
-        }
-        if (type == FieldType.STRING) {
-            return Iterators.size(byValue(slot));
-        }
-        long[] distinct = {0};
-        overflows[slot].counts(table, slot).forEach((number, count) -> distinct[0]++);
-        return distinct[0];
+        return hasOverflow(slot) ? overflows[slot].count(table, slot) : table.count(slot);
     }
 
     /** Writes a slot for {@link #load}; what is on disk stays where it is. */
@@ -225,8 +209,12 @@ final class DistinctValues {
     /** The same for another node, as if the table had all: a value may come several times. */
     void send(int slot, ByteWriter out) {
         out.writeByte(0);
-        out.writeUnsigned(table.count(slot) + listed(slot));
-        table.forEach(slot, value -> value.write(out));
+        out.writeUnsigned(table.count(slot) + (hasOverflow(slot) ? overflows[slot].held() : 0));
+        if (type == FieldType.STRING) {
+            table.forEachText(slot, text -> text.send(out));
+        } else {
+            table.forEach(slot, value -> value.write(out));
+        }
         if (hasOverflow(slot)) {
             overflows[slot].send(out);
         }
@@ -243,10 +231,10 @@ final class DistinctValues {
                 throw new MalformedException("values on the disk of another node");
             }
             overflow(slot).load(in, spill);
-            listedBytes += listedBytes(slot);
         }
         for (int left = in.readCount(in.remaining(), "values"); left > 0; left--) {
             add(slot, DistinctValue.read(in));
         }
+        settle(slot);
     }
 }

@@ -135,7 +135,15 @@ class DistinctValuesTest {
         add(5_000, Integer.MAX_VALUE);
         add(50_000, 2_000);
         DistinctTable table = new DistinctTable(FieldType.INTEGER, true, true);
-        expected.values().forEach(value -> table.add(0, value));
+        expected.values()
+                .forEach(
+                        value ->
+                                table.add(
+                                        0,
+                                        value.number(),
+                                        value.count(),
+                                        value.first(),
+                                        value.last()));
 
         assertThat(values.heapBytes()).isEqualTo(table.heapBytes());
         assertThat(values.count(0)).isEqualTo(expected.size());

@@ -1,5 +1,6 @@
 package io.annealdb.query;
 
+import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesColumns.Column;
@@ -51,14 +52,10 @@ final class FakeStatistics {
         long last = bits[ascending ? bits.length - 1 : 0];
         return new SeriesSummary.Column(
                 column.type(),
-                bits(floats, min),
-                bits(floats, max),
-                bits(floats, sum),
+                floats ? Double.doubleToRawLongBits(min) : Longs.min(bits),
+                floats ? Double.doubleToRawLongBits(max) : Longs.max(bits),
+                floats ? Double.doubleToRawLongBits(sum) : (long) sum,
                 first,
                 last);
-    }
-
-    private static long bits(boolean floats, double value) {
-        return floats ? Double.doubleToRawLongBits(value) : (long) value;
     }
 }

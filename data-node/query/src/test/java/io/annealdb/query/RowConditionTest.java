@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,21 +96,94 @@ class RowConditionTest {
                         + any(operand(), operand(), "1", "1.5", "true", "'b'");
     }
 
+    /** Comparisons of a name with constants, mostly of one kind; sometimes another among them. */
+    private String list() {
+        boolean excluding = random.nextBoolean();
+        String name = any("f", "i", "s", "t", "b");
+        int kind = random.nextInt(8) == 0 ? 2 : "st".contains(name) ? 2 : random.nextInt(2);
+        StringJoiner list = new StringJoiner(excluding ? " AND " : " OR ", "(", ")");
+        for (int left = random.nextInt(2, 7); left > 0; left--) {
+            String operator = excluding == random.nextInt(12) > 0 ? " != " : " = ";
+            String constant = constant(random.nextInt(8) == 0 ? random.nextInt(3) : kind);
+            list.add(
+                    switch (random.nextInt(12)) {
+                        case 0 -> condition(0);
+                        case 1 -> constant + operator + name;
+                        case 2 -> "((" + name + ")" + operator + "(" + constant + "))";
+                        default -> name + operator + constant;
+                    });
+        }
+        return list.toString();
+    }
+
+    private String constant(int kind) {
+        return switch (kind) {
+            case 0 -> String.valueOf(random.nextInt(-3, 7));
+            case 1 -> any("-0.0", String.valueOf(random.nextInt(-5, 10) / 2.0));
+            default -> any("'ab'", "'b'", "'éa'", "''", "'a'", "'1'");
+        };
+    }
+
     @Test
     void columnsAndRowsAgree() {
         for (int statement = 0; statement < 600; statement++) {
-            String select = "SELECT n FROM m WHERE " + condition(statement % 3);
-            Expr condition =
-                    ((SelectStatement) InfluxQl.parse(select, Map.of()).get(0)).condition();
-            String expected =
-                    IntStream.range(0, rows.size())
-                            .filter(time -> Boolean.TRUE.equals(value(condition, rows.get(time))))
-                            .mapToObj(" | %d 1"::formatted)
-                            .collect(Collectors.joining());
-            assertThat(Answer.of(cluster, select).replace("m | time n", ""))
-                    .as(select)
-                    .isEqualTo(expected);
+            assertAgree(condition(statement % 3));
         }
+    }
+
+    @Test
+    void listsOfValuesHoldWhereTheirComparisonsDo() {
+        for (int statement = 0; statement < 600; statement++) {
+            assertAgree(statement % 2 == 0 ? list() : list() + any(" AND ", " OR ") + list());
+        }
+    }
+
+    @Test
+    void aListComparesIntegersExactlyUnlessASideIsAFloat() {
+        cluster.write("db", "large i=9007199254740993i,f=9007199254740992 1");
+        String select = "SELECT count(i) FROM large WHERE ";
+        String found = "large | time count | 0 1";
+
+        assertThat(Answer.of(cluster, select + "i = 1 OR i = 9007199254740992")).isEmpty();
+        assertThat(Answer.of(cluster, select + "i = 1 OR i = 9007199254740993")).isEqualTo(found);
+        assertThat(Answer.of(cluster, select + "i = 1.0 OR i = 9007199254740992.0"))
+                .isEqualTo(found);
+        assertThat(Answer.of(cluster, select + "f = 1 OR f = 9007199254740993")).isEqualTo(found);
+    }
+
+    @Test
+    void aListOfATagBesideAFieldTakesAMissingTagForTheEmptyOne() {
+        cluster.write(
+                "db",
+                "tagged,h=a v=1i 1",
+                "tagged,h=b v=2i 2",
+                "tagged v=3i 3",
+                "tagged,h=c v=4i 4");
+        String select = "SELECT v FROM tagged WHERE v = 4 OR ";
+
+        assertThat(Answer.of(cluster, select + "h = 'a' OR h = ''"))
+                .isEqualTo("tagged | time v | 1 1 | 3 3 | 4 4");
+        assertThat(Answer.of(cluster, select + "h != 'a' AND h != 'c'"))
+                .isEqualTo("tagged | time v | 2 2 | 3 3 | 4 4");
+        assertThat(Answer.of(cluster, select + "h != 1 AND h != 2"))
+                .isEqualTo("tagged | time v | 4 4");
+    }
+
+    private void assertAgree(String where) {
+        String select = "SELECT n FROM m WHERE " + where;
+        Expr condition = conditionOf(select);
+        String expected =
+                IntStream.range(0, rows.size())
+                        .filter(time -> Boolean.TRUE.equals(value(condition, rows.get(time))))
+                        .mapToObj(" | %d 1"::formatted)
+                        .collect(Collectors.joining());
+        assertThat(Answer.of(cluster, select).replace("m | time n", ""))
+                .as(select)
+                .isEqualTo(expected);
+    }
+
+    private static Expr conditionOf(String select) {
+        return ((SelectStatement) InfluxQl.parse(select, Map.of()).get(0)).condition();
     }
 
     private static Object value(Expr expr, Map<String, Object> row) {

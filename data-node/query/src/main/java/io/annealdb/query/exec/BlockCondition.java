@@ -64,7 +64,7 @@ final class BlockCondition {
     /** Whether statistics are worth reading: they say nothing of strings and of computed values. */
     static boolean appliesTo(RowFilter filter) {
         return Iterables.any(filter.columns(), column -> column.type() != FieldType.STRING)
-                && comparesStoredValues(filter.condition());
+                && comparesStoredValues(filter.condition().written());
     }
 
     private static boolean comparesStoredValues(Expr condition) {
@@ -90,26 +90,55 @@ final class BlockCondition {
     Rows rowsOf(SeriesSummary block) {
         for (int field : block.fields()) {
             if (wanted[field]) {
-                return meeting(filter.condition(), block);
+                return meeting(filter.condition().clause(), block);
             }
         }
         return Rows.NONE;
     }
 
-    private Rows meeting(Expr condition, SeriesSummary block) {
-        if (!(SeriesFilter.unwrapped(condition) instanceof Expr.Binary binary)) {
+    private Rows meeting(Clause clause, SeriesSummary block) {
+        if (clause instanceof Clause.Chain chain) {
+            return meetingChain(chain, block);
+        }
+        if (clause instanceof ValueList list) {
+            return meetingList(list, block);
+        }
+        return ((Clause.Term) clause).expr() instanceof Expr.Binary binary
+                        && binary.operator().comparison()
+                ? comparing(binary, block)
+                : Rows.UNKNOWN;
+    }
+
+    private Rows meetingChain(Clause.Chain chain, SeriesSummary block) {
+        boolean all = chain.joint() == Operator.AND;
+        Rows deciding = all ? Rows.NONE : Rows.ALL;
+        Rows otherwise = all ? Rows.ALL : Rows.NONE;
+        for (Clause part : chain.parts()) {
+            Rows rows = meeting(part, block);
+            if (rows == deciding) {
+                return rows;
+            }
+            otherwise = rows == Rows.UNKNOWN ? rows : otherwise;
+        }
+        return otherwise;
+    }
+
+    private Rows meetingList(ValueList list, SeriesSummary block) {
+        if (!filter.fields().contains(list.name())) {
+            return RowCondition.tagHolds(block.series(), list) ? Rows.ALL : Rows.NONE;
+        }
+        Bounds values = bounds(list.name(), block);
+        if (values != null && !list.comparesWith(values.type)) {
+            return Rows.NONE;
+        }
+        if (values == null || list.isOfStrings()) {
             return Rows.UNKNOWN;
         }
-        if (!binary.operator().logical()) {
-            return binary.operator().comparison() ? comparing(binary, block) : Rows.UNKNOWN;
+        // Where none is listed or all are the same, one value stands for all.
+        if (values.min == values.max || !list.hasAnyBetween(values.type, values.min, values.max)) {
+            return list.holdsOf(values.type, values.min) ? Rows.ALL : Rows.NONE;
         }
-        Rows deciding = binary.operator() == Operator.AND ? Rows.NONE : Rows.ALL;
-        Rows left = meeting(binary.left(), block);
-        if (left == deciding) {
-            return left;
-        }
-        Rows right = meeting(binary.right(), block);
-        return right == deciding || right == left ? right : Rows.UNKNOWN;
+        return Rows.UNKNOWN;
     }
 
     private Rows comparing(Expr.Binary comparison, SeriesSummary block) {

@@ -127,6 +127,35 @@ final class ColumnComparison {
         }
     }
 
+    static BitSet listed(Column column, ValueList list, BitSet among) {
+        FieldType type = column.type();
+        if (!list.comparesWith(type)) {
+            return new BitSet(0);
+        }
+        long[] words = among.toLongArray();
+        keepPresent(column, words);
+        boolean strings = type == FieldType.STRING;
+        if (strings && repeats(column, words)) {
+            keepByTable(column, list::holdsOf, words);
+            return BitSet.valueOf(words);
+        }
+        long[] bits = column.bits();
+        for (int word = 0; word < words.length; word++) {
+            long kept = 0;
+            for (long rest = words[word]; rest != 0; rest &= rest - 1) {
+                int row = firstRow(word, rest);
+                kept |=
+                        bit(
+                                        strings
+                                                ? list.holdsOf(text(column, row))
+                                                : list.holdsOf(type, bits[row]))
+                                << row;
+            }
+            words[word] = kept;
+        }
+        return BitSet.valueOf(words);
+    }
+
     /** A string that repeats from row to row, as a status does, is tried once. */
     static BitSet matching(Column column, TextPattern pattern, boolean wanted, BitSet among) {
         BitSet kept = new BitSet(among.length());

@@ -34,7 +34,7 @@ final class FilterCodec {
         if (!filter.hasCondition()) {
             return;
         }
-        ConditionCodec.encode(filter.condition(), out);
+        ConditionCodec.encode(filter.condition().written(), out);
         list(filter.fields(), out, field -> ConditionCodec.encode(field, out));
         list(filter.columns(), out, column -> write(column, out));
         list(
@@ -70,7 +70,7 @@ final class FilterCodec {
         if (in.readByte() == 0) {
             return RowFilter.NONE;
         }
-        Expr condition = ConditionCodec.decode(in);
+        Condition condition = new Condition(ConditionCodec.decode(in));
         List<Expr.VarRef> fields = list(in, () -> field(in));
         List<ColumnReader.Wanted> columns = list(in, () -> wanted(in));
         if (columns.size() != fields.size()) {

@@ -12,7 +12,9 @@ import io.annealdb.query.plan.ColumnArithmetic;
 import io.annealdb.query.plan.MathFunction;
 import io.annealdb.query.plan.RowExpr;
 import io.annealdb.query.plan.SeriesFilter;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
@@ -38,33 +40,60 @@ final class RowCondition {
     }
 
     /** Those of some rows that meet it. */
-    BitSet meeting(Expr condition, BitSet among) {
-        Expr expr = SeriesFilter.unwrapped(condition);
-        if (among.isEmpty() || !(expr instanceof Expr.Binary binary)) {
+    BitSet meeting(Clause clause, BitSet among) {
+        if (among.isEmpty()) {
+            return none;
+        }
+        if (clause instanceof Clause.Chain chain) {
+            return chain.joint() == Operator.AND
+                    ? meetingAll(chain.parts(), among)
+                    : meetingAny(chain.parts(), among);
+        }
+        if (clause instanceof ValueList list) {
+            return meetingList(list, among);
+        }
+        Expr expr = ((Clause.Term) clause).expr();
+        if (!(expr instanceof Expr.Binary binary)) {
             return expr instanceof Expr.BooleanLiteral truth && truth.value() ? among : none;
         }
-        return switch (binary.operator()) {
-            case AND -> meeting(binary.right(), meeting(binary.left(), among));
-            case OR -> meetingEither(binary.left(), binary.right(), among);
-            default ->
-                    comparing(
-                            SeriesFilter.unwrapped(binary.left()),
-                            binary.operator(),
-                            SeriesFilter.unwrapped(binary.right()),
-                            among);
-        };
+        return comparing(
+                SeriesFilter.unwrapped(binary.left()),
+                binary.operator(),
+                SeriesFilter.unwrapped(binary.right()),
+                among);
     }
 
-    private BitSet meetingEither(Expr one, Expr other, BitSet among) {
-        BitSet left = meeting(one, among);
-        if (left.isEmpty()) {
-            return meeting(other, among);
+    private BitSet meetingAll(List<Clause> parts, BitSet among) {
+        BitSet kept = among;
+        for (int part = 0; part < parts.size() && !kept.isEmpty(); part++) {
+            kept = meeting(parts.get(part), kept);
         }
-        BitSet rest = (BitSet) among.clone();
-        rest.andNot(left);
-        BitSet union = (BitSet) left.clone();
-        union.or(meeting(other, rest));
-        return union;
+        return kept;
+    }
+
+    private BitSet meetingAny(List<Clause> parts, BitSet among) {
+        BitSet rest = among;
+        for (int part = 0; part < parts.size() && !rest.isEmpty(); part++) {
+            rest = without(rest, meeting(parts.get(part), rest));
+        }
+        return without(among, rest);
+    }
+
+    private static BitSet without(BitSet rows, BitSet others) {
+        if (others.isEmpty()) {
+            return rows;
+        }
+        BitSet rest = (BitSet) rows.clone();
+        rest.andNot(others);
+        return rest;
+    }
+
+    private BitSet meetingList(ValueList list, BitSet among) {
+        int index = indexOf.applyAsInt(list.name());
+        if (index < 0) {
+            return tagHolds(run.series(), list) ? among : none;
+        }
+        return ColumnComparison.listed(run.columns()[index], list, among);
     }
 
     private BitSet comparing(Expr left, Operator operator, Expr right, BitSet among) {
@@ -118,6 +147,11 @@ final class RowCondition {
         return operator == (same ? Operator.EQ : Operator.NEQ);
     }
 
+    static boolean tagHolds(SeriesKey series, ValueList list) {
+        return list.isOfStrings()
+                && list.holdsOf(tag(series, list.name()).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Of an operand, in all rows. Integers divide into an integer, as in WHERE. */
     Column values(Expr operand) {
         Expr expr = SeriesFilter.unwrapped(operand);
@@ -154,7 +188,7 @@ final class RowCondition {
 
     private Column truthValues(Expr condition) {
         long[] bits = new long[run.size()];
-        meeting(condition, allRows(run)).stream().forEach(row -> bits[row] = 1);
+        meeting(Clause.of(condition), allRows(run)).stream().forEach(row -> bits[row] = 1);
         return new Column(FieldType.BOOLEAN, bits, null, null);
     }
 

@@ -26,7 +26,7 @@ import java.util.Set;
  * @param ranges what the condition implies; a scan may leave out rows by them
  */
 public record RowFilter(
-        Expr condition,
+        Condition condition,
         List<Expr.VarRef> fields,
         List<ColumnReader.Wanted> columns,
         List<FieldRange> ranges) {
@@ -60,7 +60,8 @@ public record RowFilter(
                             cast ? FieldType.valueOf(ref.cast().name()) : types.get(ref.name()),
                             !cast && mixed.contains(ref.name())));
         }
-        return new RowFilter(condition, fields, columns, ranges);
+        return new RowFilter(
+                condition == null ? null : new Condition(condition), fields, columns, ranges);
     }
 
     public boolean hasCondition() {
@@ -78,7 +79,7 @@ public record RowFilter(
             return tags;
         }
         Set<String> all = new LinkedHashSet<>(tags);
-        for (Expr.VarRef ref : Exprs.references(condition)) {
+        for (Expr.VarRef ref : Exprs.references(condition.written())) {
             if (!fields.contains(ref)) {
                 all.add(ref.name());
             }
@@ -88,7 +89,7 @@ public record RowFilter(
 
     /** Whether another node can be given it. */
     public boolean canBeSent() {
-        return condition == null || ConditionCodec.canEncode(condition);
+        return condition == null || ConditionCodec.canEncode(condition.written());
     }
 
     /**
@@ -124,7 +125,8 @@ public record RowFilter(
         }
         return condition == null
                 ? rows
-                : new RowCondition(run, ref -> place(ref, wanted)).meeting(condition, rows);
+                : new RowCondition(run, ref -> place(ref, wanted))
+                        .meeting(condition.clause(), rows);
     }
 
     private int place(Expr.VarRef ref, int wanted) {

@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +43,17 @@ class BlockConditionTest {
     private static final List<String> NAMES =
             List.of("i", "j", "f", "b", "s", "h", "absent", "i::float", "f::integer", "i + 1");
     private static final List<String> LITERALS =
-            List.of("0", "1", "1.5", "-0.0", "9007199254740993", "true", "false", "'a'", "1h");
+            List.of(
+                    "0",
+                    "1",
+                    "1.5",
+                    "-0.0",
+                    "9007199254740993",
+                    "9007199254740992.0",
+                    "true",
+                    "false",
+                    "'a'",
+                    "1h");
     private static final List<String> OPERATORS = List.of("=", "!=", "<", "<=", ">", ">=");
 
     private final Random random = new Random(1);
@@ -63,6 +75,12 @@ class BlockConditionTest {
         i > 9 OR h =~ /b/      | NONE
         i > 0 AND i * 2 > 0    | UNKNOWN
         i > 9 AND i * 2 > 0    | NONE
+        i = 2 OR i = 6         | NONE
+        i = 2 OR i = 5         | UNKNOWN
+        i != 2.5 AND 5.5 != i  | ALL
+        i != 2.5 AND i != 3.0  | UNKNOWN
+        i != '1' AND i != '2'  | NONE
+        i > 9 OR h = 'b' OR h = 'a' | ALL
         """)
     void aBlockOfThreeAndFiveIsDecidedByItsBounds(String condition, Rows expected) {
         Aggregation what = countOfI(condition, Set.of());
@@ -123,6 +141,9 @@ class BlockConditionTest {
             return "(" + condition(depth - 1) + joint + condition(depth - 1) + ")";
         }
         String name = any(NAMES);
+        if (random.nextInt(4) == 0) {
+            return list(name);
+        }
         String operator = " " + any(OPERATORS) + " ";
         return switch (random.nextInt(8)) {
             case 0 -> name + any(List.of(" =~ /a/", " !~ /a/"));
@@ -130,6 +151,13 @@ class BlockConditionTest {
             case 2, 3 -> name + operator + any(NAMES);
             default -> name + operator + any(LITERALS);
         };
+    }
+
+    private String list(String name) {
+        boolean excluding = random.nextBoolean();
+        return Stream.generate(() -> name + (excluding ? " != " : " = ") + any(LITERALS))
+                .limit(random.nextInt(2, 5))
+                .collect(Collectors.joining(excluding ? " AND " : " OR ", "(", ")"));
     }
 
     private String any(List<String> texts) {

@@ -273,9 +273,9 @@ public record Aggregation(
         return quantiles > 0 && fields().size() <= 2 * quantiles;
     }
 
-    /** Whether a state has the points of top() or bottom(). */
+    /** Whether a state has the points of top(), bottom() or sample(). */
     boolean picksPoints() {
-        return Iterables.any(calls, Aggregation::isExtremes);
+        return Iterables.any(calls, Aggregation::picksSeveral);
     }
 
     private boolean keepsValues(Aggregate call) {
@@ -292,7 +292,7 @@ public record Aggregation(
     }
 
     private boolean picksFewPoints() {
-        if (!hasOnly(call -> PORTABLE.contains(call.function()) || isExtremes(call))) {
+        if (!hasOnly(call -> PORTABLE.contains(call.function()) || sendsPoints(call))) {
             return false;
         }
         return pointsOfBucket() <= POINTS_A_BUCKET_MAX
@@ -315,9 +315,18 @@ public record Aggregation(
     double pointsOfBucket() {
         double points = 0;
         for (Aggregate call : calls) {
-            points += isExtremes(call) ? Math.max(1, call.parameter()) : 1;
+            points += picksSeveral(call) ? Math.max(1, call.parameter()) : 1;
         }
         return points;
+    }
+
+    /** Of a subquery's rows, sample() draws by keys of series that a shard does not have. */
+    private boolean sendsPoints(Aggregate call) {
+        return subquery.isEmpty() ? picksSeveral(call) : isExtremes(call);
+    }
+
+    private static boolean picksSeveral(Aggregate call) {
+        return isExtremes(call) || call.function().equals("sample");
     }
 
     private static boolean isExtremes(Aggregate call) {

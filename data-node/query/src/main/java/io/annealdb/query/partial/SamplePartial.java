@@ -164,13 +164,23 @@ final class SamplePartial extends PickingPartial<SamplePartial.Drawn> {
 
     @Override
     void saveHeld(int slot, ByteWriter out) {
+        send(slot, out);
+    }
+
+    @Override
+    void loadHeld(int slot, ByteReader in) {
+        receive(slot, in);
+    }
+
+    @Override
+    public void send(int slot, ByteWriter out) {
         List<Drawn> best = bestHeld(slot);
         out.writeUnsigned(best.size());
         best.forEach(point -> FORM.write(point, out));
     }
 
     @Override
-    void loadHeld(int slot, ByteReader in) {
+    public void receive(int slot, ByteReader in) {
         List<Drawn> here = at(slot);
         for (int left = in.readCount(in.remaining(), "points"); left > 0; left--) {
             here.add(FORM.read(in));

@@ -29,6 +29,7 @@ final class GroupResults {
     private final Buckets buckets;
     private final Cells cells;
     private final CallStates states;
+    private QuantileResults quantiles; // of the group that was asked for last; null before
 
     GroupResults(
             Aggregation what,
@@ -95,6 +96,21 @@ final class GroupResults {
             }
         }
         return out;
+    }
+
+    /**
+     * The same of a median or percentile, where the statement has others of the same values.
+     *
+     * @param together all of these
+     */
+    CallRun quantiles(int group, int call, Aggregate spec, List<Aggregate> together) {
+        if (!(states.get(call) instanceof QuantilePartial state)) {
+            return points(group, call, spec, false);
+        }
+        if (quantiles == null || quantiles.group() != group) {
+            quantiles = new QuantileResults(group, buckets, cells);
+        }
+        return quantiles.points(state, call, spec, together);
     }
 
     /**

@@ -453,6 +453,17 @@ public final class GroupTotals implements RowSink, AutoCloseable {
                 stretch -> stretch.states().results().points(stretch.group(), index, call, alone));
     }
 
+    /** As {@link GroupResults#quantiles}, in the same parts. */
+    public List<CallRun> quantiles(GroupKey group, Aggregate call, List<Aggregate> together) {
+        int index = indexOf(call);
+        return Lists.transform(
+                stretches(group),
+                stretch ->
+                        stretch.states()
+                                .results()
+                                .quantiles(stretch.group(), index, call, together));
+    }
+
     /** A percentile without a state of its own has that of the median. */
     int indexOf(Aggregate call) {
         if (indexes == null) {

@@ -46,9 +46,7 @@ public final class QuantileTotals {
 
     /** Whether each bucket has its results. */
     public boolean areExact() {
-        return forEachCell(
-                (group, cell, state, slot, wanted) ->
-                        wanted.stream().allMatch(call -> state.isExact(slot, call)));
+        return forEachCell((group, cell, state, slot, wanted) -> state.isExact(slot, wanted));
     }
 
     private boolean forEachCell(Visitor visitor) {

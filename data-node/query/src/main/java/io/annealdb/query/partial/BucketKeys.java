@@ -25,11 +25,17 @@ final class BucketKeys {
     private static final long NARROWED_MARK = -2;
     private static final long PICKED_MARK = -3;
 
+    /** With so many keys for each place, those that were found are a small part of its heap. */
+    private static final int VERIFIED_KEYS_MIN = 64;
+
     private final boolean floats;
     private KeyBag bag;
     private KeySample sample; // null unless it is sampled
     private DroppedKeys dropped; // null unless it is narrowed
     private PickedKeys picked; // null unless it is picked
+
+    /** Found when a narrowed bucket was checked, and wanted again for the answer; else null. */
+    private PickedKeys verified;
 
     BucketKeys(boolean floats) {
         this.floats = floats;
@@ -248,43 +254,37 @@ final class BucketKeys {
     }
 
     /**
-     * One key, or two that are neighbours.
+     * The keys at some places among all, from 0; empty if one may not have been kept.
      *
-     * @param keys ascending
-     * @param droppedBelow of a narrowed bucket, how many of its dropped keys are less
+     * @param places ascending, no two the same
      */
-    record Found(long[] keys, long droppedBelow) {}
-
-    /**
-     * The key at a place among all, from 0; empty if it may not have been kept.
-     *
-     * @param withPrevious whether the key before it is wanted, too
-     */
-    Optional<Found> find(long place, boolean withPrevious) {
+    Optional<long[]> keysAt(long[] places) {
         if (picked != null) {
-            return picked.at(place, withPrevious).map(keys -> new Found(keys, 0));
+            return picked.keysAt(places);
         }
         if (dropped == null) {
-            return sample == null
-                    ? Optional.of(new Found(inBag(place, withPrevious), 0))
-                    : Optional.empty();
+            return sample == null ? Optional.of(bag.keysAt(places)) : Optional.empty();
         }
-        KeyRanges ranges = dropped.ranges();
-        for (int range = 0; range < ranges.size(); range++) {
-            long inBag = place - dropped.below(range);
-            if (inBag >= (withPrevious ? 1 : 0) && inBag < bag.count()) {
-                long[] keys = inBag(inBag, withPrevious);
-                if (ranges.contains(range, keys[0])
-                        && ranges.contains(range, keys[keys.length - 1])) {
-                    return Optional.of(new Found(keys, dropped.below(range)));
-                }
+        if (verified != null && verified.count() == count()) {
+            Optional<long[]> known = verified.keysAt(places);
+            if (known.isPresent()) {
+                return known;
             }
         }
-        return Optional.empty();
+        Optional<long[]> found = dropped.keysAt(places, bag);
+        if (found.isPresent() && bag.count() >= (long) VERIFIED_KEYS_MIN * places.length) {
+            verified = new PickedKeys(count(), places, found.get());
+        }
+        return found;
     }
 
-    private long[] inBag(long place, boolean withPrevious) {
-        return withPrevious ? bag.keysUpTo(place) : new long[] {bag.keyAt(place)};
+    /**
+     * How many are less than a key.
+     *
+     * @param key one that {@link #keysAt} has given; it is not picked
+     */
+    long countBelow(long key) {
+        return bag.countBelow(key) + (dropped == null ? 0 : dropped.countBelow(key));
     }
 
     /** As {@link KeyBag#save}. */

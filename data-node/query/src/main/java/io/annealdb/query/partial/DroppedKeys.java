@@ -3,6 +3,8 @@ package io.annealdb.query.partial;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import java.util.Arrays;
+import java.util.Optional;
 
 /** Drops the keys of a bucket that are outside of some ranges, and counts them. For one thread. */
 final class DroppedKeys {
@@ -43,9 +45,55 @@ final class DroppedKeys {
         return count;
     }
 
-    /** How many are less than the keys of a range. */
-    long below(int range) {
+    /**
+     * How many are less than a key.
+     *
+     * @param key within a range
+     */
+    long countBelow(long key) {
+        int range = 0;
+        while (!ranges.contains(range, key)) {
+            range++;
+        }
         return below[range];
+    }
+
+    /**
+     * The keys at some places among these and those that were kept; empty if one may be of these.
+     * For each range, a place would be at one offset among the kept keys: the right one has a key
+     * of that range.
+     *
+     * @param places ascending, no two the same
+     */
+    Optional<long[]> keysAt(long[] places, KeyBag kept) {
+        long[] offsets = offsets(places, kept.count());
+        long[] candidates = kept.keysAt(offsets);
+        long[] keys = new long[places.length];
+        for (int at = 0, range = 0; at < places.length; ) {
+            if (range == below.length) {
+                return Optional.empty();
+            }
+            int tried = Arrays.binarySearch(offsets, places[at] - below[range]);
+            if (tried >= 0 && ranges.contains(range, candidates[tried])) {
+                keys[at++] = candidates[tried];
+            } else {
+                range++;
+            }
+        }
+        return Optional.of(keys);
+    }
+
+    private long[] offsets(long[] places, long kept) {
+        long[] offsets = new long[places.length * below.length];
+        int length = 0;
+        for (long place : places) {
+            for (long less : below) {
+                if (less <= place && place - less < kept) {
+                    offsets[length++] = place - less;
+                }
+            }
+        }
+        return Quantiles.sortedAndDistinct(offsets, length);
     }
 
     long heapBytes() {

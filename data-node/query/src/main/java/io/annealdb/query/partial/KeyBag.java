@@ -10,6 +10,7 @@ import io.annealdb.query.Spill;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The values of a bucket without their times, as keys that sort as the values do. Measured values
@@ -35,6 +36,9 @@ final class KeyBag implements RankSearch.Source {
 
     /** So few keys are selected from; among more, another pass is faster. */
     private static final int SELECTED_MAX = 1 << 13;
+
+    /** For several places so many times that: they would take two more passes. */
+    private static final int SELECTED_TOGETHER_FACTOR = 4;
 
     private static final long[] NONE = {};
 
@@ -72,13 +76,32 @@ final class KeyBag implements RankSearch.Source {
                 : new RankSearch(this, count, place, SELECTED_MAX).key();
     }
 
-    /** The same of several places. */
+    /**
+     * The same of several places.
+     *
+     * @param places ascending, no two the same
+     */
     long[] keysAt(long[] places) {
-        boolean few = count == listed.size() && count <= SELECTED_MAX;
-        long[] all = few ? listed.toArray() : NONE;
+        if (hasOnlyDecimals() || places.length == 0) {
+            return atEach(places, this::keyAt);
+        }
+        boolean oneSearch = places[places.length - 1] - places[0] <= 1;
+        if (count <= (oneSearch ? 1 : SELECTED_TOGETHER_FACTOR) * SELECTED_MAX) {
+            long[] all =
+                    count == listed.size() ? listed.toArray() : RankSearch.copy(this, (int) count);
+            Selection.selectAll(all, 0, all.length, places);
+            return atEach(places, place -> all[(int) place]);
+        }
+        if (oneSearch) {
+            return places.length == 1 ? atEach(places, this::keyAt) : keysUpTo(places[1]);
+        }
+        return MultiRankSearch.keysAt(this, count, places, SELECTED_MAX);
+    }
+
+    private static long[] atEach(long[] places, LongUnaryOperator keyAt) {
         long[] keys = new long[places.length];
         for (int at = 0; at < keys.length; at++) {
-            keys[at] = few ? Selection.select(all, (int) places[at]) : keyAt(places[at]);
+            keys[at] = keyAt.applyAsLong(places[at]);
         }
         return keys;
     }
@@ -115,10 +138,7 @@ final class KeyBag implements RankSearch.Source {
     }
 
     /** The key before a place, and the one at it. */
-    long[] keysUpTo(long place) {
-        if (hasOnlyDecimals()) {
-            return new long[] {keyAt(place - 1), keyAt(place)};
-        }
+    private long[] keysUpTo(long place) {
         RankSearch search = new RankSearch(this, count, place, SELECTED_MAX);
         return new long[] {search.keyBefore().orElseGet(() -> keyAt(place - 1)), search.key()};
     }

@@ -4,6 +4,7 @@ import com.google.common.primitives.Longs;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -29,15 +30,20 @@ record PickedKeys(long count, long[] places, long[] keys) {
         return OBJECT_BYTES + 2L * Long.BYTES * places.length;
     }
 
-    /** As {@link BucketKeys#find}. */
-    Optional<long[]> at(long place, boolean withPrevious) {
-        int at = Longs.indexOf(places, place);
-        int previous = withPrevious ? Longs.indexOf(places, place - 1) : at;
-        if (at < 0 || previous < 0) {
-            return Optional.empty();
+    /** As {@link BucketKeys#keysAt}. */
+    Optional<long[]> keysAt(long[] wanted) {
+        if (Arrays.equals(wanted, places)) {
+            return Optional.of(keys);
         }
-        return Optional.of(
-                withPrevious ? new long[] {keys[previous], keys[at]} : new long[] {keys[at]});
+        long[] found = new long[wanted.length];
+        for (int at = 0; at < found.length; at++) {
+            int offset = Longs.indexOf(places, wanted[at]);
+            if (offset < 0) {
+                return Optional.empty();
+            }
+            found[at] = keys[offset];
+        }
+        return Optional.of(found);
     }
 
     void save(ByteWriter out) {

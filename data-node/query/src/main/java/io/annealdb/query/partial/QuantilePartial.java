@@ -9,6 +9,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -207,7 +208,8 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** A bucket to which no more values are expected keeps only its results. */
     public void pick(int slot, Quantiles quantiles) {
-        if (at(slot).isWhole() && at(slot).count() >= PICKED_KEYS_MIN) {
+        if (at(slot).isWhole()
+                && at(slot).count() >= Math.max(PICKED_KEYS_MIN, 2 * quantiles.size())) {
             change(slot, keys -> keys.pick(quantiles));
         }
     }
@@ -228,10 +230,14 @@ public final class QuantilePartial implements PartialAggregate {
         change(slot, keys -> keys.narrow(ranges));
     }
 
-    /** Whether {@link #results} can be asked for. */
-    public boolean isExact(int slot, Aggregate call) {
+    /** Whether the results of some calls can be asked for. */
+    public boolean isExact(int slot, List<Aggregate> calls) {
         BucketKeys keys = complete(slot);
-        return keys.isWhole() || !hasResult(keys, call) || find(keys, call).isPresent();
+        if (keys.isWhole()) {
+            return true;
+        }
+        long[] places = Quantiles.placesOfResults(calls, keys.count());
+        return places.length == 0 || keys.keysAt(places).isPresent();
     }
 
     @Override
@@ -289,42 +295,42 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public List<Result> results(int slot, Aggregate call) {
+        Object value = values(slot, List.of(call))[0];
+        return value == null ? List.of() : Result.of(value);
+    }
+
+    /** The results of several calls, of one search; null for a call that has none. */
+    public Object[] values(int slot, List<Aggregate> calls) {
         moveTails();
-        if (slot >= buckets.size() || !hasResult(buckets.get(slot), call)) {
-            return List.of();
+        long count = slot < buckets.size() ? buckets.get(slot).count() : 0;
+        long[] places = Quantiles.placesOfResults(calls, count);
+        long[] keys = places.length == 0 ? NONE : buckets.get(slot).keysAt(places).orElseThrow();
+        Object[] values = new Object[calls.size()];
+        for (int call = 0; call < values.length; call++) {
+            int at = Arrays.binarySearch(places, Quantiles.place(calls.get(call), count));
+            if (at < 0) {
+                continue;
+            }
+            if (Quantiles.isMedian(calls.get(call))) {
+                values[call] = count % 2 == 0 ? between(keys[at - 1], keys[at]) : number(keys[at]);
+            } else {
+                FieldType type = floats ? FieldType.FLOAT : FieldType.INTEGER;
+                values[call] = Values.of(type, Values.ordered(floats, keys[at]), null);
+            }
         }
-        long[] keys = find(buckets.get(slot), call).orElseThrow().keys();
-        if (Quantiles.isMedian(call)) {
-            return Result.of(median(keys));
-        }
-        long bits = Values.ordered(floats, keys[0]);
-        return Result.of(Values.of(floats ? FieldType.FLOAT : FieldType.INTEGER, bits, null));
+        return values;
     }
 
     /** Of a percentile; empty where it has no result. */
     public Optional<ValueRank> valueRank(int slot) {
         BucketKeys keys = at(slot);
-        if (!hasResult(keys, own)) {
+        long place = placeOf(own.parameter(), keys.count());
+        if (place < 0) {
             return Optional.empty();
         }
-        BucketKeys.Found found = find(keys, own).orElseThrow();
-        long key = found.keys()[0];
-        long below = found.droppedBelow() + keys.bag().countBelow(key);
+        long key = keys.keysAt(new long[] {place}).orElseThrow()[0];
         return Optional.of(
-                new ValueRank(
-                        Values.ordered(floats, key), Quantiles.place(own, keys.count()) - below));
-    }
-
-    private static boolean hasResult(BucketKeys keys, Aggregate call) {
-        long place = Quantiles.place(call, keys.count());
-        return 0 <= place && place < keys.count();
-    }
-
-    /** The median of an even number of values is between two. */
-    private static Optional<BucketKeys.Found> find(BucketKeys keys, Aggregate call) {
-        return keys.find(
-                Quantiles.place(call, keys.count()),
-                Quantiles.isMedian(call) && keys.count() % 2 == 0);
+                new ValueRank(Values.ordered(floats, key), place - keys.countBelow(key)));
     }
 
     /** Which of so many values in order is a percentile, from 0; negative if none is. */
@@ -333,13 +339,11 @@ public final class QuantilePartial implements PartialAggregate {
         return place < count ? place : -1;
     }
 
-    private double median(long[] keys) {
-        if (keys.length == 1) {
-            return number(keys[0]);
-        }
-        double below = number(keys[0]);
-        long apart = keys[1] - keys[0]; // of integers exact, unless it overflows
-        return below + (floats || apart < 0 ? number(keys[1]) - below : (double) apart) / 2;
+    /** The median of an even number of values. */
+    private double between(long lower, long upper) {
+        double below = number(lower);
+        long apart = upper - lower; // of integers exact, unless it overflows
+        return below + (floats || apart < 0 ? number(upper) - below : (double) apart) / 2;
     }
 
     private double number(long key) {

@@ -1,6 +1,7 @@
 package io.annealdb.query.partial;
 
 import io.annealdb.query.plan.CallSpec.Aggregate;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -45,7 +46,10 @@ public record Quantiles(List<Double> ranks, boolean median) {
         return (long) Math.floor(count * rank / 100 + 0.5) - 1;
     }
 
-    /** Those that all of them need, of at least one value; the nearest for one without a result. */
+    /**
+     * Those that all of them need, of at least one value; the nearest for one without a result.
+     * Ascending, no two the same.
+     */
     long[] places(long count) {
         long[] places = new long[ranks.size() + (median ? 2 - (int) (count % 2) : 0)];
         for (int at = 0; at < places.length; at++) {
@@ -55,6 +59,36 @@ public record Quantiles(List<Double> ranks, boolean median) {
                             : count / 2 - (at - ranks.size());
             places[at] = Math.max(0, Math.min(count - 1, place));
         }
-        return places;
+        return sortedAndDistinct(places, places.length);
+    }
+
+    /**
+     * Those that the results of some calls need among so many values. Ascending, no two the same.
+     */
+    static long[] placesOfResults(List<Aggregate> calls, long count) {
+        long[] places = new long[2 * calls.size()];
+        int length = 0;
+        for (Aggregate call : calls) {
+            long place = place(call, count);
+            if (0 <= place && place < count) {
+                places[length++] = place;
+                if (isMedian(call) && count % 2 == 0) {
+                    places[length++] = place - 1;
+                }
+            }
+        }
+        return sortedAndDistinct(places, length);
+    }
+
+    /** Of the first so many, which are moved. */
+    static long[] sortedAndDistinct(long[] places, int length) {
+        Arrays.sort(places, 0, length);
+        int kept = Math.min(1, length);
+        for (int at = 1; at < length; at++) {
+            if (places[at] != places[kept - 1]) {
+                places[kept++] = places[at];
+            }
+        }
+        return kept == places.length ? places : Arrays.copyOf(places, kept);
     }
 }

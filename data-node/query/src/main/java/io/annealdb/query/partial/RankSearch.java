@@ -9,9 +9,6 @@ import java.util.OptionalLong;
  * copied, and selected from. Mostly a sample tells that range, and one pass is enough.
  */
 final class RankSearch {
-    /** Into which a pass divides the range. */
-    private static final int PARTS_BITS = 11;
-
     /** Gives all keys, in any order and as often as it is asked. */
     interface Source {
         void forEach(Sink sink);
@@ -65,6 +62,13 @@ final class RankSearch {
         this.key = find(copiedMax);
     }
 
+    /** All keys of a source that has so many, in any order. */
+    static long[] copy(Source source, int count) {
+        Copy copy = new Copy(Long.MIN_VALUE, Long.MAX_VALUE, count);
+        source.forEach(copy);
+        return copy.found;
+    }
+
     long key() {
         return key;
     }
@@ -86,13 +90,10 @@ final class RankSearch {
             return Selection.select(copied, (int) rank);
         }
         if (within > copiedMax) {
-            Bounds bounds = new Bounds();
-            source.forBounds(bounds);
-            least = bounds.min;
-            greatest = bounds.max;
+            narrow(KeyHistogram.ofAll(source));
         }
         while (within > copiedMax && least < greatest) {
-            narrow();
+            narrow(KeyHistogram.of(source, least, greatest));
         }
         if (least == greatest) {
             return least;
@@ -115,78 +116,19 @@ final class RankSearch {
         return copied != null;
     }
 
-    private void narrow() {
-        Histogram histogram = new Histogram(least, greatest);
-        source.forEach(histogram);
+    private void narrow(KeyHistogram histogram) {
         int part = 0;
-        while (rank >= histogram.parts[part]) {
-            rank -= histogram.parts[part++];
+        while (rank >= histogram.count(part)) {
+            rank -= histogram.count(part++);
         }
-        within = histogram.parts[part];
-        least += (long) part << histogram.shift;
-        long wide = (1L << histogram.shift) - 1;
-        greatest = Long.compareUnsigned(greatest - least, wide) <= 0 ? greatest : least + wide;
+        within = histogram.count(part);
+        least = histogram.least(part);
+        greatest = histogram.greatest(part);
     }
 
     /** Whether a key is in a range, by one comparison: which side it is on cannot be predicted. */
     static boolean isWithin(long key, long least, long greatest) {
         return key - least + Long.MIN_VALUE <= greatest - least + Long.MIN_VALUE;
-    }
-
-    private static final class Bounds implements Sink {
-        private long min = Long.MAX_VALUE;
-        private long max = Long.MIN_VALUE;
-
-        @Override
-        public void listed(long[] keys, int length) {
-            take(keys, length, 1);
-        }
-
-        @Override
-        public void counted(long[] pairs, int length) {
-            take(pairs, length, 2);
-        }
-
-        private void take(long[] keys, int length, int step) {
-            for (int at = 0; at < length; at += step) {
-                min = Math.min(min, keys[at]);
-                max = Math.max(max, keys[at]);
-            }
-        }
-    }
-
-    private static final class Histogram implements Sink {
-        private final long least;
-        private final long greatest;
-        private final int shift;
-        private final long[] parts = new long[1 << PARTS_BITS];
-
-        Histogram(long least, long greatest) {
-            this.least = least;
-            this.greatest = greatest;
-            int bits = Long.SIZE - Long.numberOfLeadingZeros(greatest - least);
-            this.shift = Math.max(0, bits - PARTS_BITS);
-        }
-
-        @Override
-        public void listed(long[] keys, int length) {
-            for (int at = 0; at < length; at++) {
-                take(keys[at], 1);
-            }
-        }
-
-        @Override
-        public void counted(long[] pairs, int length) {
-            for (int at = 0; at < length; at += 2) {
-                take(pairs[at], pairs[at + 1]);
-            }
-        }
-
-        private void take(long key, long count) {
-            if (isWithin(key, least, greatest)) {
-                parts[(int) (key - least >>> shift)] += count;
-            }
-        }
     }
 
     private static final class Copy implements Sink {

@@ -16,11 +16,41 @@ final class Selection {
 
     /** The same among the first so many. */
     static long select(long[] values, int count, int place) {
-        int from = 0;
-        int to = count;
+        return select(values, 0, count, place);
+    }
+
+    /**
+     * Moves the values of a stretch so that some of its offsets have those that belong there.
+     *
+     * @param offsets ascending, no two the same
+     */
+    static void selectAll(long[] values, int from, int to, long[] offsets) {
+        selectAll(values, from, to, offsets, 0, offsets.length);
+    }
+
+    /** The offset nearest to the middle comes first: it leaves the least for the others. */
+    private static void selectAll(
+            long[] values, int from, int to, long[] offsets, int first, int end) {
+        if (first == end) {
+            return;
+        }
+        int middle = (from + to) >>> 1;
+        int next = first;
+        while (next + 1 < end && offsets[next + 1] - middle < middle - offsets[next]) {
+            next++;
+        }
+        int offset = (int) offsets[next];
+        select(values, from, to, offset);
+        selectAll(values, from, offset, offsets, first, next);
+        selectAll(values, offset + 1, to, offsets, next + 1, end);
+    }
+
+    private static long select(long[] values, int start, int end, int place) {
+        int from = start;
+        int to = end;
         // Each round halves what is left, or about so; a row of bad pivots costs no more than
         // sorting.
-        int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(count));
+        int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(end - start));
         while (to - from > 1) {
             if (rounds-- == 0) {
                 Arrays.sort(values, from, to);

@@ -3,7 +3,10 @@ package io.annealdb.query.select;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.PeekingIterator;
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.QueryException;
@@ -53,6 +56,7 @@ final class CallSelect extends SelectRun {
     private Map<Long, GroupTotals> shorterTotals = Map.of(); // by lookback
     private Map<GroupKey, PartialAggregate.Result>
             percentiles; // where two passes have found them; else null
+    private ListMultimap<CallSpec.Aggregate, CallSpec.Aggregate> quantiles; // by median; made once
     private GroupValues stored; // where values are needed as they are stored; else null
     private GroupUnion union; // where one scan has read them beside totals; else null
     private List<MeasurementRead> fetched; // of those values, where one scan reads them; else null
@@ -297,9 +301,27 @@ final class CallSelect extends SelectRun {
 
     private CallPoints points(GroupKey group, CallSpec.Aggregate call) {
         GroupTotals own = shorterTotals.getOrDefault(call.lookback(), totals);
+        List<CallSpec.Aggregate> together = quantilesBeside(call);
+        if (together.size() > 1) {
+            return CallPoints.ofParts(own.quantiles(group, call, together));
+        }
         return call.listsValues() || call.keepsTimes()
                 ? new CallPoints(own.eachPoint(group, call), 0, 0)
                 : CallPoints.ofParts(own.points(group, call, bound.calls().size() == 1));
+    }
+
+    /** The medians and percentiles of the same values, that one too; none for another call. */
+    private List<CallSpec.Aggregate> quantilesBeside(CallSpec.Aggregate call) {
+        if (!Aggregation.isQuantile(call)) {
+            return List.of();
+        }
+        if (quantiles == null) {
+            quantiles =
+                    Multimaps.index(
+                            Each.filter(bound.aggregates(), Aggregation::isQuantile),
+                            CallSpec.Aggregate::asMedian);
+        }
+        return quantiles.get(call.asMedian());
     }
 
     /** Whether it may be read in parts of its time. */

@@ -32,8 +32,8 @@ import java.util.function.Function;
  * An answer is of its last pass alone, so writes between the passes do no harm.
  */
 final class QuantilePasses {
-    /** Each is selected by itself, and sent. */
-    private static final int PICKED_MAX = 8;
+    /** Each is sent with its place, for each bucket. */
+    private static final int PICKED_MAX = 32;
 
     /** With fewer values in all shards, a second pass costs a bucket more than it saves. */
     private static final int SAMPLED_MIN = 2_048;

@@ -79,9 +79,18 @@ class BucketKeysTest {
             for (int place = 0; place < all.length; place++) {
                 long key = all[place];
                 boolean kept = some.stream().anyMatch(ends -> ends[0] <= key && key <= ends[1]);
-                assertThat(keys.find(place, false).map(found -> found.keys()[0]))
+                assertThat(keys.keysAt(new long[] {place}).map(found -> found[0]))
                         .as("seed %d, place %d", seed, place)
                         .isEqualTo(kept ? Optional.of(key) : Optional.empty());
+                long other = random.nextInt(place + 1);
+                long[] both = LongStream.of(other, place).distinct().toArray();
+                boolean bothKept = kept && keys.keysAt(new long[] {other}).isPresent();
+                assertThat(keys.keysAt(both).orElse(null))
+                        .as("seed %d, places %d and %d", seed, other, place)
+                        .isEqualTo(
+                                bothKept
+                                        ? LongStream.of(both).map(at -> all[(int) at]).toArray()
+                                        : null);
             }
         }
     }
@@ -105,14 +114,14 @@ class BucketKeysTest {
             Random random = new Random(seed);
             long[][] parts = {signal(random), signal(random), signal(random)};
             BucketKeys first = merged(parts, bucket -> bucket.sample(random.nextLong()));
-            assertThat(first.find(0, false)).isEmpty();
+            assertThat(first.keysAt(new long[] {0})).isEmpty();
             KeyRanges ranges = first.ranges(WANTED, 1).orElseThrow();
 
             BucketKeys second = merged(parts, bucket -> bucket.narrow(ranges));
 
             long[] all = sorted(parts);
             for (long place : WANTED.places(all.length)) {
-                assertThat(second.find(place, false).map(found -> found.keys()[0]))
+                assertThat(second.keysAt(new long[] {place}).map(found -> found[0]))
                         .as("seed %d, place %d", seed, place)
                         .contains(all[(int) place]);
             }
@@ -127,7 +136,7 @@ class BucketKeysTest {
         BucketKeys picked = of(LongStream.range(0, 100).toArray(), any -> {});
         picked.pick(WANTED);
         picked.addAll(new BucketKeys(false));
-        assertThat(sent(picked).find(50, true).orElseThrow().keys()).containsExactly(49, 50);
+        assertThat(sent(picked).keysAt(new long[] {49, 50}).orElseThrow()).containsExactly(49, 50);
         assertThat(picked.ranges(WANTED, 1)).isEmpty();
 
         long[] one = {7};
@@ -142,9 +151,20 @@ class BucketKeysTest {
             BucketKeys changed = sent(picked);
             change.accept(changed);
             assertThat(changed.count()).isGreaterThan(100);
-            assertThat(sent(changed).find(50, false)).isEmpty();
+            assertThat(sent(changed).keysAt(new long[] {50})).isEmpty();
             assertThat(changed.ranges(WANTED, 1)).contains(KeyRanges.ALL);
         }
+    }
+
+    @Test
+    void aNarrowedBucketThatHasGrownIsSearchedAgain() {
+        BucketKeys keys =
+                of(LongStream.range(0, 1_000).toArray(), bucket -> bucket.narrow(KeyRanges.ALL));
+        assertThat(keys.keysAt(new long[] {500}).orElseThrow()).containsExactly(500);
+
+        keys.addEqual(-1, 100);
+
+        assertThat(keys.keysAt(new long[] {500}).orElseThrow()).containsExactly(400);
     }
 
     @Test

@@ -69,7 +69,7 @@ class KeyTailsTest {
             assertThat(merged.count()).isEqualTo(all.length);
             assertThat(merged.bag().count()).isLessThanOrEqualTo(3L * (Math.max(wanted, 15) + 2));
             for (int place = all.length - 1; place >= Math.max(0, all.length - 330); place--) {
-                Optional<Long> found = merged.find(place, false).map(some -> some.keys()[0]);
+                Optional<Long> found = merged.keysAt(new long[] {place}).map(some -> some[0]);
                 if (found.isPresent() || all.length - place <= wanted) {
                     assertThat(found).as("seed %d, place %d", seed, place).contains(all[place]);
                 }
@@ -85,7 +85,7 @@ class KeyTailsTest {
         BucketKeys bucket = tail(values, 0.2, 10, random);
 
         Arrays.sort(values);
-        assertThat(bucket.find(4_749, false).orElseThrow().keys()).containsExactly(values[4_749]);
+        assertThat(bucket.keysAt(new long[] {4_749}).orElseThrow()).containsExactly(values[4_749]);
     }
 
     @Test

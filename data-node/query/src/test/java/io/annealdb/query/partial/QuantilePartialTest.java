@@ -3,6 +3,7 @@ package io.annealdb.query.partial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -81,6 +82,34 @@ class QuantilePartialTest {
                         .as("%s, seed %d", call, seed)
                         .isEqualTo(sorted(call, all));
                 assertThat(whole.results(0)).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void severalResultsOfOneSearchAreThoseOfSortedValues() {
+        for (long seed = 0; seed < 60; seed++) {
+            Random random = new Random(seed);
+            FieldType type = random.nextBoolean() ? FieldType.FLOAT : FieldType.INTEGER;
+            Aggregate median = call("median", type, 0);
+            List<Aggregate> calls = new ArrayList<>(List.of(median));
+            random.ints(random.nextInt(1, 8), 0, 101)
+                    .forEach(rank -> calls.add(call("percentile", type, rank)));
+            List<Long> all = new ArrayList<>();
+            try (Spill spill = new Spill(new SpillFolder(folder, 0), 2_000, () -> 0)) {
+                PartialAggregate whole = new QuantilePartial(median);
+                for (int parts = 1 + random.nextInt(seed % 4 == 0 ? 40 : 4); parts > 0; parts--) {
+                    long[] numbers = numbers(random);
+                    all.addAll(Longs.asList(numbers));
+                    whole = with(whole, median, numbers, random, spill);
+                }
+                all.sort(null);
+                assertThat(((QuantilePartial) whole).values(1, calls))
+                        .as("seed %d", seed)
+                        .containsExactly(
+                                calls.stream()
+                                        .map(call -> Iterables.getFirst(sorted(call, all), null))
+                                        .toArray());
             }
         }
     }

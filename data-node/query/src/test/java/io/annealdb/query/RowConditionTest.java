@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Conditions on columns pick the rows that they pick when each row is judged by itself. */
 class RowConditionTest {
@@ -93,7 +95,7 @@ class RowConditionTest {
                 ? any("s", "s", "i") + any(" =~ ", " !~ ") + any("/a/", "/^.a$/", "/^(b|éa)$/")
                 : operand()
                         + any(" = ", " != ", " = ", " != ", " < ", " <= ", " > ", " >= ")
-                        + any(operand(), operand(), "1", "1.5", "true", "'b'");
+                        + any(operand(), operand(), "1", "1.5", "-0.0", "2.0", "true", "'b'");
     }
 
     /** Comparisons of a name with constants, mostly of one kind; sometimes another among them. */
@@ -149,6 +151,25 @@ class RowConditionTest {
         assertThat(Answer.of(cluster, select + "i = 1.0 OR i = 9007199254740992.0"))
                 .isEqualTo(found);
         assertThat(Answer.of(cluster, select + "f = 1 OR f = 9007199254740993")).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "i > 9007199254740992, true",
+        "i > 9007199254740992.0, false",
+        "i <= 9007199254740992.0, true",
+        "f < 9007199254740993, false",
+        "i < -9223372036854775807 - 1, false",
+        "i <= 9223372036854775807, true",
+        "sqrt(0 - f) != 1, true",
+        "sqrt(0 - f) < 1, false",
+        "sqrt(0 - f) >= f, false"
+    })
+    void aConstantAtTheEdgeOfItsTypeIsComparedAsAColumnIs(String where, boolean holds) {
+        cluster.write("db", "large i=9007199254740993i,f=9007199254740992 1");
+
+        assertThat(Answer.of(cluster, "SELECT count(i) FROM large WHERE f = 0 OR " + where))
+                .isEqualTo(holds ? "large | time count | 0 1" : "");
     }
 
     @Test

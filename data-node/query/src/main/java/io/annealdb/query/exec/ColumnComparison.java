@@ -4,6 +4,8 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.points.regex.TextPattern;
 import io.annealdb.query.ast.Operator;
+import io.annealdb.query.partial.Selection;
+import io.annealdb.query.partial.Values;
 import io.annealdb.query.plan.Arithmetic;
 import io.annealdb.query.plan.ColumnArithmetic;
 import java.util.Arrays;
@@ -35,6 +37,18 @@ final class ColumnComparison {
         return BitSet.valueOf(words);
     }
 
+    static BitSet of(Column column, ConstantComparison comparison, BitSet among) {
+        long[] words = among.toLongArray();
+        keepPresent(column, words);
+        int size = among.length();
+        for (int word = 0; word < words.length; word++) {
+            if (words[word] != 0) {
+                words[word] &= comparison.rowsOfWord(column.bits(), size, word);
+            }
+        }
+        return BitSet.valueOf(words);
+    }
+
     static boolean areComparable(FieldType left, Operator operator, FieldType right) {
         return left != null
                 && right != null
@@ -52,28 +66,21 @@ final class ColumnComparison {
         }
     }
 
+    /** Without a branch, as the next: in which rows it holds cannot be predicted. */
     private static void keepIntegers(long[] left, Operator operator, long[] right, long[] words) {
-        long ifLess = bit(Arithmetic.holds(operator, -1));
-        long ifEqual = bit(Arithmetic.holds(operator, 0));
-        long ifGreater = bit(Arithmetic.holds(operator, 1));
+        long outcomes = outcomes(operator);
         for (int word = 0; word < words.length; word++) {
             long kept = 0;
             for (long rest = words[word]; rest != 0; rest &= rest - 1) {
                 int row = firstRow(word, rest);
-                kept |=
-                        (left[row] < right[row]
-                                        ? ifLess
-                                        : left[row] > right[row] ? ifGreater : ifEqual)
-                                << row;
+                kept |= (outcomes >>> outcome(left[row], right[row]) & 1) << row;
             }
             words[word] = kept;
         }
     }
 
     private static void keepFloats(Column left, Operator operator, Column right, long[] words) {
-        long ifLess = bit(Arithmetic.holds(operator, -1));
-        long ifEqual = bit(Arithmetic.holds(operator, 0));
-        long ifGreater = bit(Arithmetic.holds(operator, 1));
+        long outcomes = outcomes(operator);
         long ifNaN = bit(operator == Operator.NEQ);
         for (int word = 0; word < words.length; word++) {
             long kept = 0;
@@ -81,10 +88,28 @@ final class ColumnComparison {
                 int row = firstRow(word, rest);
                 double a = ColumnArithmetic.asFloat(left, row);
                 double b = ColumnArithmetic.asFloat(right, row);
-                kept |= (a < b ? ifLess : a > b ? ifGreater : a == b ? ifEqual : ifNaN) << row;
+                long holds = outcomes >>> outcome(ordered(a), ordered(b)) & 1;
+                kept |= (Double.isNaN(a) || Double.isNaN(b) ? ifNaN : holds) << row;
             }
             words[word] = kept;
         }
+    }
+
+    /** Bits in the order of the numbers, and the same for both zeros. */
+    static long ordered(double number) {
+        return Values.ordered(true, Double.doubleToRawLongBits(number + 0.0));
+    }
+
+    /** 0 where the left one is less, 1 where they are equal, else 2. */
+    private static int outcome(long left, long right) {
+        return 1 - Selection.oneIfLess(left, right) + Selection.oneIfLess(right, left);
+    }
+
+    /** A bit for each {@link #outcome} in which it holds. */
+    private static long outcomes(Operator operator) {
+        return bit(Arithmetic.holds(operator, -1))
+                | bit(Arithmetic.holds(operator, 0)) << 1
+                | bit(Arithmetic.holds(operator, 1)) << 2;
     }
 
     private static void keepTexts(Column left, boolean equal, Column right, long[] words) {

@@ -15,6 +15,7 @@ import io.annealdb.query.plan.SeriesFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
@@ -114,7 +115,12 @@ final class RowCondition {
                 && among.cardinality() < run.size() / SPARSE_SHARE) {
             return comparingCopies(left, operator, right, among);
         }
-        return ColumnComparison.of(values(left), operator, values(right), among);
+        Column values = values(left);
+        Optional<ConstantComparison> constant =
+                ConstantComparison.of(values.type(), operator, right);
+        return constant.isPresent()
+                ? ColumnComparison.of(values, constant.get(), among)
+                : ColumnComparison.of(values, operator, values(right), among);
     }
 
     static boolean isComputed(Expr operand) {

@@ -64,7 +64,9 @@ final class ValueList implements Clause {
         floats =
                 strings
                         ? null
-                        : new LongSet(constants.stream().mapToLong(c -> ordered(asFloat(c))));
+                        : new LongSet(
+                                constants.stream()
+                                        .mapToLong(c -> ColumnComparison.ordered(asFloat(c))));
     }
 
     /** The side that has the name, or the other one. */
@@ -90,12 +92,6 @@ final class ValueList implements Clause {
         return number instanceof Expr.IntegerLiteral integer
                 ? integer.value()
                 : ((Expr.NumberLiteral) number).value();
-    }
-
-    /** Bits in the order of the numbers, and the same for both zeros. */
-    private static long ordered(double number) {
-        long bits = Double.doubleToRawLongBits(number + 0.0);
-        return bits ^ (bits >> (Long.SIZE - 1) >>> 1);
     }
 
     Expr.VarRef name() {
@@ -143,8 +139,8 @@ final class ValueList implements Clause {
 
     private long asListed(FieldType type, long bits) {
         if (type == FieldType.FLOAT) {
-            return ordered(Double.longBitsToDouble(bits));
+            return ColumnComparison.ordered(Double.longBitsToDouble(bits));
         }
-        return integers == null ? ordered(bits) : bits;
+        return integers == null ? ColumnComparison.ordered(bits) : bits;
     }
 }

@@ -3,7 +3,7 @@ package io.annealdb.query.partial;
 import java.util.Arrays;
 
 /** Finds the value at a place of the order without sorting all. */
-final class Selection {
+public final class Selection {
     private Selection() {}
 
     /**
@@ -94,7 +94,7 @@ final class Selection {
     }
 
     /** Without a branch: which side of a pivot a value is on cannot be predicted. */
-    static int oneIfLess(long value, long bound) {
+    public static int oneIfLess(long value, long bound) {
         long difference = value - bound;
         return (int) ((difference ^ (value ^ bound) & (difference ^ value)) >>> Long.SIZE - 1);
     }

@@ -39,7 +39,7 @@ public final class Values {
     }
 
     /** A number that sorts as the bits of a value do; given such a number, the bits. */
-    static long ordered(boolean floats, long bits) {
+    public static long ordered(boolean floats, long bits) {
         return floats ? bits ^ bits >> 63 & Long.MAX_VALUE : bits;
     }
 

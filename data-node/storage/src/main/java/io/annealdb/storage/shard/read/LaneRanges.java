@@ -4,6 +4,7 @@ import io.annealdb.points.FieldRange;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.points.Shape;
+import io.annealdb.points.ValueInterval;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.SeriesMerge;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
  * decoded. A run that is asked about must meet no other.
  */
 final class LaneRanges {
-    private record LaneRange(int lane, FieldType type, FieldRange range) {
+    private record LaneRange(int lane, FieldType type, FieldRange range, ValueInterval interval) {
         double number(long bits) {
             return type == FieldType.FLOAT ? Double.longBitsToDouble(bits) : bits;
         }
@@ -29,12 +30,9 @@ final class LaneRanges {
         int keep(long[] values, int size, long[] kept) {
             int count = 0;
             for (int word = 0; word < kept.length; word++) {
-                long inRange = 0;
-                int end = values == null ? 0 : Math.min(size, (word + 1) * Long.SIZE);
-                for (int row = word * Long.SIZE; row < end; row++) {
-                    inRange |= (range.holds(number(values[row])) ? 1L : 0L) << row;
+                if (kept[word] != 0) {
+                    kept[word] &= values == null ? 0 : interval.rowsOfWord(values, size, word);
                 }
-                kept[word] &= inRange;
                 count += Long.bitCount(kept[word]);
             }
             return count;
@@ -54,7 +52,12 @@ final class LaneRanges {
                 int lane = lanesOf[field][0];
                 FieldType type = lanes[lane].type();
                 if (type == FieldType.FLOAT || type == FieldType.INTEGER) {
-                    ranges.add(new LaneRange(lane, type, range));
+                    ranges.add(
+                            new LaneRange(
+                                    lane,
+                                    type,
+                                    range,
+                                    ValueInterval.of(type, range.least(), range.greatest())));
                 }
             }
         }

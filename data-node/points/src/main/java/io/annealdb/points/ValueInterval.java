@@ -11,13 +11,20 @@ public final class ValueInterval {
     /** The bits that are flipped in a negative value, so that values sort as longs. */
     private final long flipped;
 
-    private final long least;
-    private final long greatest;
+    /** Whether the keys that are tested for are those outside of it: these are fewer. */
+    private final boolean inverted;
+
+    /** The first of those keys, and how many follow it: less than half of all, -1 without any. */
+    private final long first;
+
+    private final long width;
 
     private ValueInterval(long flipped, long least, long greatest) {
         this.flipped = flipped;
-        this.least = least;
-        this.greatest = greatest;
+        boolean empty = least > greatest;
+        this.inverted = !empty && greatest - least < 0;
+        this.first = inverted ? greatest + 1 : least;
+        this.width = empty ? -1 : inverted ? least - 1 - first : greatest - least;
     }
 
     public static ValueInterval ofIntegers(long least, long greatest) {
@@ -54,19 +61,16 @@ public final class ValueInterval {
      * A bit for each of the 64 rows of a word whose value is in it.
      *
      * @param values as a column has them
-     * @param size how many rows there are
+     * @param size how many rows there are; the word has one of them
      */
     public long rowsOfWord(long[] values, int size, int word) {
         int from = word * Long.SIZE;
-        int to = least > greatest ? from : Math.min(size, from + Long.SIZE);
-        long width = greatest - least;
-        long rows = 0;
-        for (int row = from; row < to; row++) {
-            long offset = key(values[row], flipped) - least;
-            // The sign bit of the borrow of width - offset, both unsigned.
-            long outside = ~width & offset | (~width | offset) & width - offset;
-            rows |= ~outside >>> (Long.SIZE - 1) << row;
+        int to = Math.min(size, from + Long.SIZE);
+        long outside = 0;
+        for (int row = to - 1; row >= from; row--) {
+            long offset = key(values[row], flipped) - first;
+            outside = 2 * outside + ((offset | width - offset) >>> (Long.SIZE - 1));
         }
-        return rows;
+        return inverted ? outside : ~outside & -1L >>> (Long.SIZE - (to - from));
     }
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,13 @@ class ConditionBenchIT {
                     "SELECT last(code) FROM checks WHERE ok = false GROUP BY host",
                     "SELECT count(code) FROM checks WHERE ok = true GROUP BY host",
                     "SELECT mean(ms) FROM checks WHERE ok = true GROUP BY host",
-                    "SELECT * FROM checks WHERE code / 100 = 5");
+                    "SELECT * FROM checks WHERE code / 100 = 5",
+                    "SELECT count(ms) FROM checks WHERE ms < 250 OR ms > 750",
+                    IntStream.range(0, 300)
+                            .mapToObj(value -> "ms = " + 3 * value)
+                            .collect(
+                                    Collectors.joining(
+                                            " OR ", "SELECT count(ms) FROM checks WHERE ", "")));
 
     private final Random random = new Random(1);
 
@@ -53,7 +61,7 @@ class ConditionBenchIT {
                                 .allMatch(answer -> answer.contains("values"));
                     }
                     if (round == ROUNDS) {
-                        System.out.printf("%6.1f ms  %s%n", tally.median(), statement);
+                        System.out.printf("%6.1f ms  %.80s%n", tally.median(), statement);
                     }
                 }
             }

@@ -25,7 +25,13 @@ class QuantileBenchIT {
     private static final int RUNS = 5;
 
     private static final List<String> CALLS =
-            List.of("mean(v)", "percentile(v, 95)", "median(v)", "mode(v)", "count(distinct(v))");
+            List.of(
+                    "mean(v)",
+                    "percentile(v, 95)",
+                    "median(v)",
+                    "median(v), percentile(v, 90), percentile(v, 95), percentile(v, 99)",
+                    "mode(v)",
+                    "count(distinct(v))");
     private static final List<String> GROUPS =
             List.of("time(1h)", "time(1h), host", "time(5m), dc", "time(1m), dc");
 

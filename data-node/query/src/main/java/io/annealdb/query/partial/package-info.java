@@ -4,10 +4,9 @@
  * <pre>
  *   runs of a column ─▶ {@link PartialAggregate} ─┬─ {@link SumPartial}, {@link MeanPartial}, … a number or two
  *                                          ├─ {@link SelectorPartial}: first, last, min, max, and the {@link PickedRow} beside
- *                                          └─ {@link ValuesPartial}, {@link SamplePartial}, …: the points themselves
+ *                                          └─ {@link QuantilePartial}, {@link SamplePartial}, …: the points themselves
  * </pre>
  *
- * Those that a shard's owner can send are {@link PortablePartial}s. Read {@link PartialAggregate}
- * first.
+ * Those of a fixed size are {@link PortablePartial}s. Read {@link PartialAggregate} first.
  */
 package io.annealdb.query.partial;

@@ -49,8 +49,8 @@ class AggregatesInShardsTest {
                 "SELECT top(i, 7), h, f FROM m",
                 "SELECT bottom(i, h, 3), s FROM m WHERE f > 2 GROUP BY z",
                 "SELECT top(f, z, h, 5) FROM m ORDER BY time DESC",
-                "SELECT sample(i, 3), h, s FROM m WHERE f > 2 GROUP BY z",
-                "SELECT sample(*, 2) FROM m WHERE time >= 0 AND time < 300 GROUP BY time(70ns) ORDER BY time DESC",
+                "SELECT sample(i, 3), h, f FROM m WHERE f > 2 GROUP BY z",
+                "SELECT sample(/^[fib]$/, 2) FROM m WHERE time >= 0 AND time < 300 GROUP BY time(70ns) ORDER BY time DESC",
                 "SELECT median(f), percentile(f, 10), percentile(f, 90), difference(percentile(f, 90)) FROM m WHERE time >= 70 AND time < 300 GROUP BY time(70ns), z",
                 "SELECT median(f), percentile(i, 60), mean(f) FROM m WHERE i > 0 GROUP BY z",
                 "SELECT percentile(f, 90) FROM m WHERE time >= 0 AND time < 300 GROUP BY time(70ns)",
@@ -72,7 +72,14 @@ class AggregatesInShardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"top(f, 300)", "percentile(f, 50)", "sample(i, 300)"})
+    @ValueSource(
+            strings = {
+                "top(f, 300)",
+                "percentile(f, 50)",
+                "sample(i, 300)",
+                "sample(s, 2)",
+                "sample(i, 2), s"
+            })
     void whatWouldBeLargeIsComputedFromTheRows(String call) {
         FakeCluster cluster = cluster(2);
         assertThat(Answer.of(cluster, "SELECT " + call + " FROM m WHERE i > 0")).contains(" | ");

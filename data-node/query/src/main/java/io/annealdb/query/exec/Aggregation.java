@@ -320,9 +320,20 @@ public record Aggregation(
         return points;
     }
 
-    /** Of a subquery's rows, sample() draws by keys of series that a shard does not have. */
+    /**
+     * Of a subquery's rows, sample() draws by keys of series that a shard does not have. Strings
+     * may be long: each part of each shard would hold as many as the answer has.
+     */
     private boolean sendsPoints(Aggregate call) {
-        return subquery.isEmpty() ? picksSeveral(call) : isExtremes(call);
+        return isExtremes(call)
+                || picksSeveral(call)
+                        && subquery.isEmpty()
+                        && !isString(call.argument())
+                        && !Iterables.any(beside, Aggregation::isString);
+    }
+
+    private static boolean isString(ColumnRef column) {
+        return column.field() && column.type() == FieldType.STRING;
     }
 
     private static boolean picksSeveral(Aggregate call) {

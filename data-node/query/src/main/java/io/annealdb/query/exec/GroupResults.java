@@ -66,6 +66,9 @@ final class GroupResults {
      */
     CallRun points(int group, int call, Aggregate spec, boolean alone) {
         PartialAggregate state = states.get(call);
+        if (state instanceof QuantilePartial) {
+            return quantiles(group, call, spec, List.of(spec));
+        }
         FieldType type = spec.resultType();
         boolean ownTime = alone && what.times().interval() == 0 && spec.selects();
         int[] slots = buckets.inOrder(group);

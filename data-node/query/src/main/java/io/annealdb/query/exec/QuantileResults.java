@@ -1,5 +1,6 @@
 package io.annealdb.query.exec;
 
+import io.annealdb.query.partial.QuantileCalls;
 import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.HashMap;
@@ -51,15 +52,16 @@ final class QuantileResults {
             waiting.put(specs.get(at), runs[at]);
         }
         computed.addAll(specs);
+        QuantileCalls calls = new QuantileCalls(specs);
         for (int slot : slots) {
             int cell = cells.find(slot, call);
             if (cell == Cells.NONE) {
                 continue;
             }
-            Object[] values = state.values(cell, specs);
+            state.compute(cell, calls);
             for (int at = 0; at < runs.length; at++) {
-                if (values[at] != null) {
-                    runs[at].add(buckets.shownStart(slot), values[at], null);
+                if (calls.hasResult(at)) {
+                    runs[at].add(buckets.shownStart(slot), calls.bits(at));
                 }
             }
         }

@@ -2,10 +2,13 @@ package io.annealdb.query.exec;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.primitives.Ints;
 import io.annealdb.query.exec.HeldGroups.Stretch;
+import io.annealdb.query.partial.QuantileCalls;
 import io.annealdb.query.partial.QuantilePartial;
 import io.annealdb.query.partial.Quantiles;
 import io.annealdb.query.plan.CallSpec.Aggregate;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 
@@ -18,27 +21,31 @@ public final class QuantileTotals {
                 QuantileRanges.Cell cell,
                 QuantilePartial state,
                 int slot,
-                List<Aggregate> wanted);
+                QuantileCalls wanted);
     }
 
     private final GroupTotals totals;
-    private final ListMultimap<Integer, Aggregate> byState;
+    private final int[] calls; // the places of the states that quantiles are asked of
+    private final QuantileCalls[] wanted; // beside these
 
     /**
      * @param quantiles the medians and percentiles that the answer shows
      */
     public QuantileTotals(GroupTotals totals, List<Aggregate> quantiles) {
         this.totals = totals;
-        this.byState = Multimaps.index(quantiles, totals::indexOf);
+        ListMultimap<Integer, Aggregate> byState = Multimaps.index(quantiles, totals::indexOf);
+        this.calls = Ints.toArray(byState.keySet());
+        this.wanted = new QuantileCalls[calls.length];
+        Arrays.setAll(wanted, at -> new QuantileCalls(byState.get(calls[at])));
     }
 
     /** For a second pass. */
     public QuantileRanges ranges() {
         QuantileRanges ranges = new QuantileRanges();
         forEachCell(
-                (group, cell, state, slot, wanted) -> {
-                    state.rangesOf(slot, Quantiles.of(wanted))
-                            .ifPresent(some -> ranges.put(group, cell, some));
+                (group, cell, state, slot, some) -> {
+                    state.rangesOf(slot, Quantiles.of(some.calls()))
+                            .ifPresent(found -> ranges.put(group, cell, found));
                     return !ranges.isFull();
                 });
         return ranges;
@@ -46,7 +53,7 @@ public final class QuantileTotals {
 
     /** Whether each bucket has its results. */
     public boolean areExact() {
-        return forEachCell((group, cell, state, slot, wanted) -> state.isExact(slot, wanted));
+        return forEachCell((group, cell, state, slot, some) -> state.isExact(slot, some));
     }
 
     private boolean forEachCell(Visitor visitor) {
@@ -67,7 +74,8 @@ public final class QuantileTotals {
     private boolean forEachCell(GroupKey group, Stretch stretch, Visitor visitor) {
         GroupStates states = stretch.states();
         for (int slot : states.slots(stretch.group())) {
-            for (int call : byState.keySet()) {
+            for (int at = 0; at < calls.length; at++) {
+                int call = calls[at];
                 int cell = states.cells().find(slot, call);
                 if (cell != Cells.NONE
                         && states.calls().get(call) instanceof QuantilePartial state
@@ -76,7 +84,7 @@ public final class QuantileTotals {
                                 new QuantileRanges.Cell(states.start(slot), call),
                                 state,
                                 cell,
-                                byState.get(call))) {
+                                wanted[at])) {
                     return false;
                 }
             }

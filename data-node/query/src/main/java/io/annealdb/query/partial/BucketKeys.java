@@ -42,6 +42,23 @@ final class BucketKeys {
         this.bag = new KeyBag(floats);
     }
 
+    /** A whole one that lists some keys. */
+    static BucketKeys ofKeys(boolean floats, long[] keys, int from, int to) {
+        BucketKeys whole = new BucketKeys(floats);
+        whole.bag.addKeys(keys, from, to);
+        return whole;
+    }
+
+    static BucketKeys of(boolean floats, PickedKeys keys) {
+        BucketKeys picked = new BucketKeys(floats);
+        picked.setPicked(keys);
+        return picked;
+    }
+
+    Optional<PickedKeys> picked() {
+        return Optional.ofNullable(picked);
+    }
+
     KeyBag bag() {
         return bag;
     }

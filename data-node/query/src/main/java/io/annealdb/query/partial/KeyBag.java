@@ -170,6 +170,19 @@ final class KeyBag implements RankSearch.Source {
         }
     }
 
+    /** Lists some keys; counting is tried when more come. */
+    void addKeys(long[] keys, int from, int to) {
+        listed.add(false, keys, from, to);
+        count += to - from;
+    }
+
+    /** Copies the keys that are listed in memory. */
+    void copyListed(long[] into, int offset) {
+        for (int index = 0; index < listed.size(); index++) {
+            into[offset + index] = listed.get(index);
+        }
+    }
+
     /** Adds rows of one value. */
     void addEqual(long bits, int rows) {
         long key = Values.ordered(floats, bits);

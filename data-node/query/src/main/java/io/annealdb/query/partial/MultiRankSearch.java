@@ -96,11 +96,11 @@ final class MultiRankSearch {
         for (Part part : parts) {
             long[] offsets = Arrays.copyOfRange(places, part.from, part.to);
             for (int at = 0; at < offsets.length; at++) {
-                offsets[at] += start - part.before;
+                offsets[at] -= part.before;
             }
             Selection.selectAll(copy.found, start, start + (int) part.count, offsets);
             for (int at = 0; at < offsets.length; at++) {
-                keys[part.from + at] = copy.found[(int) offsets[at]];
+                keys[part.from + at] = copy.found[start + (int) offsets[at]];
             }
             start += (int) part.count;
         }

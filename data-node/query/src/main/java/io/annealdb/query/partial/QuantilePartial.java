@@ -1,5 +1,6 @@
 package io.annealdb.query.partial;
 
+import com.google.common.base.Preconditions;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
@@ -9,10 +10,10 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * median(), and percentile() where the answer shows nothing of its point but the value. So values
@@ -28,12 +29,20 @@ public final class QuantilePartial implements PartialAggregate {
     /** Fewer keys take about as much room as those that would be picked. */
     private static final int PICKED_KEYS_MIN = 16;
 
+    /** What a saved bucket begins with. */
+    private static final int PACKED = 0;
+
+    private static final int UNPACKED = 1;
+
     private static final long[] NONE = {};
 
     private final Aggregate own;
     private final boolean floats;
 
-    /** By slot; numbers as {@link Values#ordered} has them. */
+    /** The small buckets; numbers as {@link Values#ordered} has them. */
+    private final PackedBuckets packed;
+
+    /** The others, by slot; null for a bucket that is packed or has had nothing. */
     private final List<BucketKeys> buckets = new ArrayList<>();
 
     /** Has keys that the buckets get before they are read; null if there are none. */
@@ -48,23 +57,57 @@ public final class QuantilePartial implements PartialAggregate {
     QuantilePartial(Aggregate call) {
         this.own = call;
         this.floats = call.argument().type() == FieldType.FLOAT;
+        this.packed = new PackedBuckets(floats);
     }
 
+    /** Null unless a bucket has its own object. */
+    private BucketKeys unpacked(int slot) {
+        return slot < buckets.size() ? buckets.get(slot) : null;
+    }
+
+    /** Whether what comes for a bucket is offered to {@link #packed}. */
+    private boolean packs(int slot) {
+        return !samplesAll && unpacked(slot) == null;
+    }
+
+    /** A bucket's own object, from here on. */
     private BucketKeys at(int slot) {
-        while (buckets.size() <= slot) {
-            buckets.add(new BucketKeys(floats));
-            bytes += BUCKET_BYTES;
+        BucketKeys keys = unpacked(slot);
+        if (keys == null) {
+            keys = view(slot);
+            set(slot, keys);
             if (samplesAll) {
-                sample(buckets.size() - 1, seedOfAll);
+                sample(slot, seedOfAll);
             }
         }
-        return buckets.get(slot);
+        return keys;
     }
 
-    /** With all that has come for it. */
+    private void set(int slot, BucketKeys keys) {
+        while (buckets.size() <= slot) {
+            buckets.add(null);
+            bytes += Integer.BYTES;
+        }
+        if (packed.has(slot)) {
+            packed.remove(slot);
+        }
+        BucketKeys before = buckets.set(slot, keys);
+        bytes += keys.heapBytes() + (before == null ? BUCKET_BYTES : -before.heapBytes());
+    }
+
+    /** A bucket that is only read: it may be a copy. */
+    private BucketKeys view(int slot) {
+        BucketKeys keys = unpacked(slot);
+        if (keys != null) {
+            return keys;
+        }
+        return packed.has(slot) ? packed.unpacked(slot) : new BucketKeys(floats);
+    }
+
+    /** The same with all that has come for it. */
     private BucketKeys complete(int slot) {
         moveTails();
-        return at(slot);
+        return view(slot);
     }
 
     private void moveTails() {
@@ -104,6 +147,9 @@ public final class QuantilePartial implements PartialAggregate {
     private void add(int slot, long[] bits, int from, int to) {
         if (tails != null) {
             tails.add(slot, bits, from, to);
+            return;
+        }
+        if (from == to || packs(slot) && packed.add(slot, bits, from, to)) {
             return;
         }
         BucketKeys keys = at(slot);
@@ -152,13 +198,13 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public long valueBytes() {
-        return bytes + (tails == null ? 0 : tails.heapBytes());
+        return bytes + packed.heapBytes() + (tails == null ? 0 : tails.heapBytes());
     }
 
     @Override
     public long spillable(int slot) {
         moveTails();
-        return slot < buckets.size() ? buckets.get(slot).spillable() : 0;
+        return unpacked(slot) == null ? 0 : unpacked(slot).spillable();
     }
 
     @Override
@@ -169,32 +215,45 @@ public final class QuantilePartial implements PartialAggregate {
     @Override
     public void streamLongLists(Spill spill) {
         for (int slot = 0; slot < buckets.size(); slot++) {
-            change(slot, keys -> keys.bag().streamTo(spill));
-        }
-    }
-
-    /** How many all buckets have had. */
-    public long values() {
-        return Each.sum(buckets, BucketKeys::count);
-    }
-
-    public long valuesIn(LongLists lists) {
-        return Each.sum(buckets, keys -> lists.contain(keys) ? keys.count() : 0);
-    }
-
-    /** These keep only a sample, and have no results from here on. */
-    public void sample(LongLists lists, long seed) {
-        for (int slot = 0; slot < buckets.size(); slot++) {
-            if (lists.contain(buckets.get(slot))) {
-                sample(slot, seed);
+            if (buckets.get(slot) != null) {
+                change(slot, keys -> keys.bag().streamTo(spill));
             }
         }
     }
 
+    private int slots() {
+        return Math.max(buckets.size(), packed.slots());
+    }
+
+    private long count(int slot) {
+        return unpacked(slot) == null ? packed.count(slot) : unpacked(slot).count();
+    }
+
+    /** How many all buckets have had. */
+    public long values() {
+        return packed.values() + Each.sum(buckets, keys -> keys == null ? 0 : keys.count());
+    }
+
+    public long valuesIn(LongLists lists) {
+        return slotsIn(lists).mapToLong(this::count).sum();
+    }
+
+    private IntStream slotsIn(LongLists lists) {
+        return IntStream.range(0, PackedBuckets.mayHave(lists.keysMin()) ? slots() : buckets.size())
+                .filter(slot -> count(slot) >= lists.keysMin() && lists.contain(view(slot)));
+    }
+
+    /** These keep only a sample, and have no results from here on. */
+    public void sample(LongLists lists, long seed) {
+        slotsIn(lists).forEach(slot -> sample(slot, seed));
+    }
+
     /** The same of all buckets, also of those that are to come. */
     public void sampleAll(long seed) {
-        for (int slot = 0; !samplesAll && slot < buckets.size(); slot++) {
-            sample(slot, seed);
+        for (int slot = 0; !samplesAll && slot < slots(); slot++) {
+            if (packed.has(slot) || unpacked(slot) != null) {
+                sample(slot, seed);
+            }
         }
         samplesAll = true;
         seedOfAll = seed;
@@ -208,8 +267,14 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** A bucket to which no more values are expected keeps only its results. */
     public void pick(int slot, Quantiles quantiles) {
-        if (at(slot).isWhole()
-                && at(slot).count() >= Math.max(PICKED_KEYS_MIN, 2 * quantiles.size())) {
+        packed.expectPicks();
+        if (count(slot) < Math.max(PICKED_KEYS_MIN, 2 * quantiles.size())) {
+            return;
+        }
+        if (packed.has(slot)) {
+            packed.pick(slot, quantiles);
+            thinned |= packed.isPicked(slot);
+        } else if (at(slot).isWhole()) {
             change(slot, keys -> keys.pick(quantiles));
         }
     }
@@ -222,7 +287,10 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** Where its quantiles are expected in a second pass; empty if it needs no ranges there. */
     public Optional<KeyRanges> rangesOf(int slot, Quantiles quantiles) {
-        return complete(slot).ranges(quantiles, NARROWED_KEYS_MIN);
+        moveTails();
+        return unpacked(slot) == null
+                ? Optional.empty()
+                : unpacked(slot).ranges(quantiles, NARROWED_KEYS_MIN);
     }
 
     /** Of the values that come to a bucket, keeps only those within ranges. */
@@ -231,27 +299,38 @@ public final class QuantilePartial implements PartialAggregate {
     }
 
     /** Whether the results of some calls can be asked for. */
-    public boolean isExact(int slot, List<Aggregate> calls) {
-        BucketKeys keys = complete(slot);
-        if (keys.isWhole()) {
-            return true;
-        }
-        long[] places = Quantiles.placesOfResults(calls, keys.count());
-        return places.length == 0 || keys.keysAt(places).isPresent();
+    public boolean isExact(int slot, QuantileCalls calls) {
+        moveTails();
+        boolean whole = unpacked(slot) == null ? !packed.isPicked(slot) : unpacked(slot).isWhole();
+        return whole || find(slot, calls);
     }
 
     @Override
     public void save(int slot, ByteWriter out) {
-        complete(slot).save(out);
+        moveTails();
+        out.writeByte(packed.has(slot) ? PACKED : UNPACKED);
+        if (packed.has(slot)) {
+            packed.save(slot, out);
+        } else {
+            view(slot).save(out);
+        }
     }
 
     @Override
     public void load(int slot, ByteReader in, Spill spill) {
-        BucketKeys loaded = BucketKeys.load(floats, in, spill);
-        BucketKeys empty = at(slot);
-        bytes += loaded.heapBytes() - empty.heapBytes();
-        thinned |= !loaded.isWhole();
-        buckets.set(slot, loaded);
+        if (in.readByte() == PACKED) {
+            packed.load(slot, in);
+            thinned |= packed.isPicked(slot);
+        } else {
+            fill(slot, BucketKeys.load(floats, in, spill));
+        }
+    }
+
+    private void fill(int slot, BucketKeys keys) {
+        thinned |= !keys.isWhole();
+        if (!packs(slot) || packed.has(slot) || !packed.pack(slot, keys)) {
+            set(slot, keys);
+        }
     }
 
     @Override
@@ -261,7 +340,8 @@ public final class QuantilePartial implements PartialAggregate {
 
     /** What {@link #send} has to read. */
     public long bytesOnDisk(int slot) {
-        return complete(slot).bytesOnDisk();
+        moveTails();
+        return unpacked(slot) == null ? 0 : unpacked(slot).bytesOnDisk();
     }
 
     /** Leaves a bucket that has values to the next pass. */
@@ -271,7 +351,7 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public void receive(int slot, ByteReader in) {
-        load(slot, in, Spill.NONE);
+        fill(slot, BucketKeys.load(floats, in, Spill.NONE));
     }
 
     @Override
@@ -282,9 +362,11 @@ public final class QuantilePartial implements PartialAggregate {
         } else if (otherSlot < theirs.tails.slots()) {
             tails.addAll(slot, theirs.tails, otherSlot);
         }
-        List<BucketKeys> others = theirs.buckets;
-        if (otherSlot < others.size()) {
-            change(slot, keys -> keys.addAll(others.get(otherSlot)));
+        boolean small = theirs.packed.has(otherSlot);
+        if (small && packs(slot) && packed.addAll(slot, theirs.packed, otherSlot)) {
+            thinned |= packed.isPicked(slot);
+        } else if (small || theirs.unpacked(otherSlot) != null) {
+            change(slot, keys -> keys.addAll(theirs.view(otherSlot)));
         }
     }
 
@@ -295,35 +377,35 @@ public final class QuantilePartial implements PartialAggregate {
 
     @Override
     public List<Result> results(int slot, Aggregate call) {
-        Object value = values(slot, List.of(call))[0];
-        return value == null ? List.of() : Result.of(value);
+        QuantileCalls one = new QuantileCalls(List.of(call));
+        compute(slot, one);
+        return one.hasResult(0)
+                ? Result.of(Values.of(call.resultType(), one.bits(0), null))
+                : List.of();
     }
 
-    /** The results of several calls, of one search; null for a call that has none. */
-    public Object[] values(int slot, List<Aggregate> calls) {
+    /** Gives some calls their results in a bucket that {@link #isExact}, by one search. */
+    public void compute(int slot, QuantileCalls calls) {
         moveTails();
-        long count = slot < buckets.size() ? buckets.get(slot).count() : 0;
-        long[] places = Quantiles.placesOfResults(calls, count);
-        long[] keys = places.length == 0 ? NONE : buckets.get(slot).keysAt(places).orElseThrow();
-        Object[] values = new Object[calls.size()];
-        for (int call = 0; call < values.length; call++) {
-            int at = Arrays.binarySearch(places, Quantiles.place(calls.get(call), count));
-            if (at < 0) {
-                continue;
-            }
-            if (Quantiles.isMedian(calls.get(call))) {
-                values[call] = count % 2 == 0 ? between(keys[at - 1], keys[at]) : number(keys[at]);
-            } else {
-                FieldType type = floats ? FieldType.FLOAT : FieldType.INTEGER;
-                values[call] = Values.of(type, Values.ordered(floats, keys[at]), null);
-            }
+        Preconditions.checkState(find(slot, calls), "a quantile that was not kept");
+    }
+
+    private boolean find(int slot, QuantileCalls calls) {
+        long[] places = calls.placesAmong(count(slot));
+        if (places.length == 0) {
+            return true;
         }
-        return values;
+        if (packed.has(slot)) {
+            return packed.keysAt(slot, places, calls.keys());
+        }
+        Optional<long[]> keys = unpacked(slot).keysAt(places);
+        keys.ifPresent(found -> System.arraycopy(found, 0, calls.keys(), 0, found.length));
+        return keys.isPresent();
     }
 
     /** Of a percentile; empty where it has no result. */
     public Optional<ValueRank> valueRank(int slot) {
-        BucketKeys keys = at(slot);
+        BucketKeys keys = view(slot);
         long place = placeOf(own.parameter(), keys.count());
         if (place < 0) {
             return Optional.empty();
@@ -337,16 +419,5 @@ public final class QuantilePartial implements PartialAggregate {
     static long placeOf(double rank, long count) {
         long place = Quantiles.place(rank, count);
         return place < count ? place : -1;
-    }
-
-    /** The median of an even number of values. */
-    private double between(long lower, long upper) {
-        double below = number(lower);
-        long apart = upper - lower; // of integers exact, unless it overflows
-        return below + (floats || apart < 0 ? number(upper) - below : (double) apart) / 2;
-    }
-
-    private double number(long key) {
-        return floats ? Double.longBitsToDouble(Values.ordered(true, key)) : key;
     }
 }

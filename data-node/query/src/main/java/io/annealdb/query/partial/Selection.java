@@ -4,6 +4,12 @@ import java.util.Arrays;
 
 /** Finds the value at a place of the order without sorting all. */
 public final class Selection {
+    /** So near to an end of a stretch, a pass for each value up to the place costs least. */
+    private static final int END_PLACES = 3;
+
+    /** Among fewer values, more candidates for a pivot cost more than they save. */
+    private static final int AIMED_VALUES_MIN = 32;
+
     private Selection() {}
 
     /**
@@ -20,29 +26,29 @@ public final class Selection {
     }
 
     /**
-     * Moves the values of a stretch so that some of its offsets have those that belong there.
+     * Moves the values of a stretch so that some of its places have those that belong there.
      *
-     * @param offsets ascending, no two the same
+     * @param places counted from its beginning; ascending, no two the same
      */
-    static void selectAll(long[] values, int from, int to, long[] offsets) {
-        selectAll(values, from, to, offsets, 0, offsets.length);
+    static void selectAll(long[] values, int from, int to, long[] places) {
+        selectAll(values, from, to, from, places, 0, places.length);
     }
 
-    /** The offset nearest to the middle comes first: it leaves the least for the others. */
+    /** The place nearest to the middle comes first: it leaves the least for the others. */
     private static void selectAll(
-            long[] values, int from, int to, long[] offsets, int first, int end) {
+            long[] values, int from, int to, int origin, long[] places, int first, int end) {
         if (first == end) {
             return;
         }
-        int middle = (from + to) >>> 1;
+        int middle = ((from + to) >>> 1) - origin;
         int next = first;
-        while (next + 1 < end && offsets[next + 1] - middle < middle - offsets[next]) {
+        while (next + 1 < end && places[next + 1] - middle < middle - places[next]) {
             next++;
         }
-        int offset = (int) offsets[next];
+        int offset = origin + (int) places[next];
         select(values, from, to, offset);
-        selectAll(values, from, offset, offsets, first, next);
-        selectAll(values, offset + 1, to, offsets, next + 1, end);
+        selectAll(values, from, offset, origin, places, first, next);
+        selectAll(values, offset + 1, to, origin, places, next + 1, end);
     }
 
     private static long select(long[] values, int start, int end, int place) {
@@ -52,11 +58,15 @@ public final class Selection {
         // sorting.
         int rounds = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(end - start));
         while (to - from > 1) {
+            if (Math.min(place - from, to - 1 - place) < END_PLACES) {
+                sortUpToPlace(values, from, to, place);
+                break;
+            }
             if (rounds-- == 0) {
                 Arrays.sort(values, from, to);
                 break;
             }
-            long pivot = pivot(values, from, to);
+            long pivot = pivot(values, from, to, place);
             int split = partition(values, from, to, pivot);
             if (split == from) { // the pivot is the least, and may come many times
                 split = pivot == Long.MAX_VALUE ? to : partition(values, from, to, pivot + 1);
@@ -73,12 +83,66 @@ public final class Selection {
         return values[place];
     }
 
-    private static long pivot(long[] values, int from, int to) {
-        int quarter = (to - from) / 4;
-        long first = values[from + quarter];
-        long middle = values[from + (to - from) / 2];
-        long last = values[to - 1 - quarter];
-        return Math.max(Math.min(first, middle), Math.min(Math.max(first, middle), last));
+    /** Sorts the values from the nearer end of a stretch up to a place, without a branch. */
+    private static void sortUpToPlace(long[] values, int from, int to, int place) {
+        if (to - 1 - place <= place - from) {
+            for (int end = to; end > place; end--) {
+                moveGreatestToEnd(values, from, end);
+            }
+        } else {
+            for (int start = from; start <= place; start++) {
+                moveLeastToStart(values, start, to);
+            }
+        }
+    }
+
+    private static void moveGreatestToEnd(long[] values, int from, int to) {
+        long greatest = values[from];
+        for (int at = from + 1; at < to; at++) {
+            long swap = swapIfLess(greatest, values[at]);
+            values[at - 1] = values[at] ^ swap;
+            greatest ^= swap;
+        }
+        values[to - 1] = greatest;
+    }
+
+    private static void moveLeastToStart(long[] values, int from, int to) {
+        long least = values[to - 1];
+        for (int at = to - 2; at >= from; at--) {
+            long swap = swapIfLess(values[at], least);
+            values[at + 1] = values[at] ^ swap;
+            least ^= swap;
+        }
+        values[from] = least;
+    }
+
+    /** What turns each into the other by an exclusive or, if the first is less; else 0. */
+    private static long swapIfLess(long one, long other) {
+        return (one ^ other) & -(long) oneIfLess(one, other);
+    }
+
+    private static long min(long one, long other) {
+        return other ^ swapIfLess(one, other);
+    }
+
+    private static long max(long one, long other) {
+        return one ^ swapIfLess(one, other);
+    }
+
+    /** The median of three; for a place in an outer eighth, the least or the greatest of five. */
+    private static long pivot(long[] values, int from, int to, int place) {
+        int count = to - from;
+        long first = values[from + count / 4];
+        long middle = values[from + count / 2];
+        long last = values[to - 1 - count / 4];
+        if (count < AIMED_VALUES_MIN || Math.min(place - from, to - 1 - place) >= count / 8) {
+            return max(min(first, middle), min(max(first, middle), last));
+        }
+        long early = values[from + count / 16];
+        long late = values[to - 1 - count / 16];
+        return place - from < count / 2
+                ? min(min(min(first, middle), last), min(early, late))
+                : max(max(max(first, middle), last), max(early, late));
     }
 
     /** Moves the values below a bound to the front, and returns where the others begin. */

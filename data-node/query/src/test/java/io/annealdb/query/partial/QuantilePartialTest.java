@@ -104,7 +104,7 @@ class QuantilePartialTest {
                     whole = with(whole, median, numbers, random, spill);
                 }
                 all.sort(null);
-                assertThat(((QuantilePartial) whole).values(1, calls))
+                assertThat(results((QuantilePartial) whole, 1, calls))
                         .as("seed %d", seed)
                         .containsExactly(
                                 calls.stream()
@@ -112,6 +112,18 @@ class QuantilePartialTest {
                                         .toArray());
             }
         }
+    }
+
+    private static Object[] results(QuantilePartial state, int slot, List<Aggregate> calls) {
+        QuantileCalls together = new QuantileCalls(calls);
+        state.compute(slot, together);
+        Object[] results = new Object[calls.size()];
+        for (int call = 0; call < results.length; call++) {
+            if (together.hasResult(call)) {
+                results[call] = Values.of(calls.get(call).resultType(), together.bits(call), null);
+            }
+        }
+        return results;
     }
 
     /** Adds numbers in one of the ways in which they come. */
@@ -225,7 +237,7 @@ class QuantilePartialTest {
             state.spill(0, spill);
             state.save(0, out);
         }
-        ByteReader in = new ByteReader(out.array(), 0, out.size());
+        ByteReader in = new ByteReader(out.array(), 1, out.size());
         assertThatThrownBy(() -> new QuantilePartial(call).receive(0, in))
                 .isInstanceOf(MalformedException.class);
     }

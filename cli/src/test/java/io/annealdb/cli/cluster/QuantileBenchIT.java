@@ -33,7 +33,7 @@ class QuantileBenchIT {
                     "mode(v)",
                     "count(distinct(v))");
     private static final List<String> GROUPS =
-            List.of("time(1h)", "time(1h), host", "time(5m), dc", "time(1m), dc");
+            List.of("time(1h)", "time(1h), host", "time(5m), host", "time(5m), dc", "time(1m), dc");
 
     @Test
     void aDayOfAThousandHosts(@TempDir Path dir) throws IOException {

@@ -52,6 +52,7 @@ final class FakePeer {
                         pass.tails(),
                         pass.ranges().map(some -> QuantileRanges.decode(some.encode())),
                         pass.picked(),
+                        pass.picksDistinct(),
                         pass.shardBuckets());
     }
 

@@ -1,5 +1,6 @@
 package io.annealdb.query;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -235,6 +237,22 @@ class QuantilePassesTest {
                 .isEqualTo(Answer.fromRows(CLUSTER, statement));
         assertThat(LittleMemory.answer(CLUSTER, statement, fewer, 1 << 26, 300_000, folder))
                 .contains("max-select-point");
+    }
+
+    /** Their values fit into memory, and the results would not. */
+    @Test
+    void manyPercentilesOfFewValuesGoThroughTheDisk() {
+        String calls =
+                IntStream.range(50, 100)
+                        .mapToObj("percentile(f1, %d)"::formatted)
+                        .collect(joining(", "));
+        String statement =
+                "SELECT " + calls + " FROM m" + RANGE + " AND h = 'h1' GROUP BY time(2ns)";
+
+        assertThat(
+                        LittleMemory.answer(
+                                CLUSTER, statement, QueryLimits.NONE, 1 << 26, 600_000, folder))
+                .isEqualTo(Answer.fromRows(CLUSTER, statement));
     }
 
     /** Neither the samples, nor what lies in the ranges, nor the picked values stay in memory. */

@@ -249,14 +249,31 @@ public record Aggregation(
 
     /** The places of the calls that are medians or percentiles. */
     int[] quantileCalls() {
+        return placesOf(Aggregation::isQuantile);
+    }
+
+    /** The places of the calls that keep values. */
+    int[] valueCalls() {
+        return placesOf(this::keepsValues);
+    }
+
+    private int[] placesOf(Predicate<Aggregate> kind) {
         int[] places = new int[calls.size()];
         int count = 0;
         for (int at = 0; at < places.length; at++) {
-            if (isQuantile(calls.get(at))) {
+            if (kind.test(calls.get(at))) {
                 places[count++] = at;
             }
         }
         return Arrays.copyOf(places, count);
+    }
+
+    /**
+     * Whether some call counts the distinct values of a bucket for one result, and none lists them.
+     */
+    public boolean countsDistinctValues() {
+        return Iterables.any(calls, call -> keepsValues(call) && !isQuantile(call))
+                && !Iterables.any(calls, Aggregate::listsValues);
     }
 
     /**

@@ -1,11 +1,13 @@
 package io.annealdb.query.exec;
 
 import com.google.common.collect.Iterables;
+import io.annealdb.query.partial.DistinctValuesPartial;
 import io.annealdb.query.partial.LongLists;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PickedRow;
 import io.annealdb.query.partial.PortablePartial;
 import io.annealdb.query.partial.QuantilePartial;
+import io.annealdb.query.partial.ValuePartial;
 import io.annealdb.query.plan.CallSpec.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ final class CallStates {
     private long valueBytesInAll;
     private final int[] changed; // calls
     private int changedCount;
+    private int madeWithValues;
     private long slotBytes; // 0 until it is known
 
     /**
@@ -61,6 +64,11 @@ final class CallStates {
         return made;
     }
 
+    /** How many of these are a {@link ValuePartial}. */
+    int madeWithValues() {
+        return madeWithValues;
+    }
+
     /** To be read; only of a call that has a field. */
     PartialAggregate get(int call) {
         PartialAggregate state = states[call];
@@ -73,13 +81,21 @@ final class CallStates {
                 PartialAggregate.of(spec, beside, what.times().ascending(), what.showsPointTime());
         states[call] = state;
         made.add(state);
+        madeWithValues += state instanceof ValuePartial ? 1 : 0;
         valueBytes[call] = state.mayKeepValues() ? 0 : NEVER_COUNTED;
         return state;
     }
 
     boolean isThinned() {
         return Iterables.any(
-                made, state -> state instanceof QuantilePartial keys && keys.isThinned());
+                made, state -> state instanceof ValuePartial values && values.isThinned());
+    }
+
+    /** As {@link DistinctValuesPartial#hasLostResults}. */
+    boolean hasLostResults() {
+        return Iterables.any(
+                made,
+                state -> state instanceof DistinctValuesPartial values && values.hasLostResults());
     }
 
     /** Of the values of medians and percentiles. */

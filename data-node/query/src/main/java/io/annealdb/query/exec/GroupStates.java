@@ -19,6 +19,9 @@ final class GroupStates {
 
     static final int SLOT_BYTES = 50;
 
+    /** In place of that where a state counts its own arrays: the room of a result. */
+    static final int RESULT_BYTES = 16;
+
     /** Of a state without slots. */
     private static final int OBJECT_BYTES = 300;
 
@@ -61,9 +64,12 @@ final class GroupStates {
 
     /** What the states take, about. */
     long heapBytes() {
-        long dense = (long) states.size() * cells.denseAmong(buckets.size());
+        long ofDenseBucket =
+                (long) SLOT_BYTES * (states.size() - states.madeWithValues())
+                        + (long) RESULT_BYTES * states.madeWithValues();
         return (long) BUCKET_BYTES * buckets.size()
-                + SLOT_BYTES * (dense + cells.sparseCells())
+                + ofDenseBucket * cells.denseAmong(buckets.size())
+                + (long) SLOT_BYTES * cells.sparseCells()
                 + cells.heapBytes(buckets.size())
                 + states.valueBytes();
     }

@@ -401,6 +401,20 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         return groups().heapBytes();
     }
 
+    /**
+     * Goes to disk if memory has no room for the results of more calls than there are states: those
+     * of a group's buckets in memory are all held at once.
+     */
+    public void makeRoomForResults(int calls) {
+        int more = calls - what.calls().size();
+        if (more > 0 && groups != null && runs == null) {
+            double buckets = Math.min(what.buckets(), groups.shared().bucketCount());
+            if (buckets * more * GroupStates.RESULT_BYTES > holding.spill().bytesInMemory()) {
+                writeDown();
+            }
+        }
+    }
+
     /** Has something done when these are closed. */
     public GroupTotals whenClosed(Runnable last) {
         release = last;

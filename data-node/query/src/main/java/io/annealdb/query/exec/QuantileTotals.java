@@ -73,6 +73,12 @@ public final class QuantileTotals {
 
     private boolean forEachCell(GroupKey group, Stretch stretch, Visitor visitor) {
         GroupStates states = stretch.states();
+        if (states.calls().hasLostResults()) {
+            return false;
+        }
+        if (calls.length == 0) {
+            return true;
+        }
         for (int slot : states.slots(stretch.group())) {
             for (int at = 0; at < calls.length; at++) {
                 int call = calls[at];

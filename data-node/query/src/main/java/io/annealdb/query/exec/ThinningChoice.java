@@ -60,7 +60,7 @@ final class ThinningChoice {
         }
         boolean first = pass.sampled().listedMin() > 0;
         ScanEstimate size =
-                first || pass.picked().size() > 0
+                first || pass.picks()
                         ? copy.estimate(question.scan(), GroupCensus.SERIES_MAX).orElse(null)
                         : null;
         if (size == null) {
@@ -69,7 +69,7 @@ final class ThinningChoice {
         QuantileLoad load =
                 new QuantileLoad(
                         size,
-                        calls.length,
+                        pass.picksDistinct() ? question.what().valueCalls().length : calls.length,
                         Math.max(1, pass.shardBuckets()),
                         spill().bytesInMemory());
         boolean picks = picks(copy, load);
@@ -95,7 +95,8 @@ final class ThinningChoice {
             boolean picks, double bucketRows, Optional<LongLists> early) {
         List<QuantileThinning> steps = new ArrayList<>(narrowing(question));
         if (picks) {
-            steps.add(new QuantilePicking(pass.picked(), calls, spill().bytesInMemory()));
+            steps.add(
+                    new ResultPicking(pass, question.what().valueCalls(), spill().bytesInMemory()));
         }
         int listedMin = pass.sampled().listedMin();
         if (listedMin > 0) {
@@ -106,9 +107,10 @@ final class ThinningChoice {
 
     private boolean picks(ShardContent copy, QuantileLoad load) {
         ScanEstimate size = load.size();
-        return pass.picked().size() > 0
+        int bucketRowsMin = pass.picksDistinct() ? 0 : QuantileLoad.BUCKET_ROWS_MIN;
+        return pass.picks()
                 && size.series() >= SERIES_MIN
-                && load.bucketRows() >= QuantileLoad.BUCKET_ROWS_MIN * size.series()
+                && load.bucketRows() >= (double) bucketRowsMin * size.series()
                 && size.rows() <= load.rowsInMemory() * size.series()
                 && GroupCensus.of(question, copy, GroupCensus::hasOneSeriesAGroup).isPresent();
     }

@@ -5,7 +5,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Holding;
 import io.annealdb.query.exec.HeldGroups.Stretch;
-import io.annealdb.query.partial.QuantilePartial;
+import io.annealdb.query.partial.ValuePartial;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
@@ -28,12 +28,17 @@ final class TotalsParts implements Iterator<byte[]> {
     /** Of the values of one bucket that are read from disk to be sent. */
     private static final int BUCKET_BYTES_MAX = 8 << 20;
 
+    /**
+     * The same with those in memory: more than totals that are whole may hold, less than a message.
+     */
+    private static final int BUCKET_HEAP_BYTES_MAX = 48 << 20;
+
     private final Aggregation what;
     private final ReadGroups all;
     private final ReadGroups.Numbers numbers;
     private final long rows;
     private final int partBytes;
-    private final int[] quantileCalls;
+    private final int[] valueCalls;
     private final Holding holding;
     private boolean begun;
     private GroupKey key;
@@ -51,7 +56,7 @@ final class TotalsParts implements Iterator<byte[]> {
         this.numbers = all.numbers();
         this.rows = rows;
         this.partBytes = partBytes;
-        this.quantileCalls = what.quantileCalls();
+        this.valueCalls = what.valueCalls();
         this.holding = holding;
     }
 
@@ -97,10 +102,10 @@ final class TotalsParts implements Iterator<byte[]> {
         sentSlots = 0;
     }
 
-    /** All that are left, unless more than a part of their values is on disk. */
+    /** All that are left, unless their values take more than a part. */
     private int[] nextSlots() {
         int from = sentSlots;
-        if (quantileCalls.length == 0) {
+        if (valueCalls.length == 0) {
             sentSlots = slots.length;
             return slots;
         }
@@ -110,21 +115,24 @@ final class TotalsParts implements Iterator<byte[]> {
         return Arrays.copyOfRange(slots, from, sentSlots);
     }
 
-    /** Returns what a bucket has on disk; one with too much for a message loses its values. */
+    /** Returns what the values of a bucket take; one with too much for a message loses them. */
     private long fitBucket(int slot) {
-        long bytes = 0;
-        for (int call : quantileCalls) {
+        long onDisk = 0;
+        long inMemory = 0;
+        for (int call : valueCalls) {
             int cell = states.cells().find(slot, call);
-            if (cell != Cells.NONE && states.calls().get(call) instanceof QuantilePartial state) {
-                long more = state.bytesOnDisk(cell);
-                if (bytes + more > BUCKET_BYTES_MAX) {
+            if (cell != Cells.NONE && states.calls().get(call) instanceof ValuePartial state) {
+                long read = onDisk + state.bytesOnDisk(cell);
+                long held = inMemory + state.spillable(cell);
+                if (read > BUCKET_BYTES_MAX || read + held > BUCKET_HEAP_BYTES_MAX) {
                     state.lose(cell);
                 } else {
-                    bytes += more;
+                    onDisk = read;
+                    inMemory = held;
                 }
             }
         }
-        return bytes;
+        return onDisk + inMemory;
     }
 
     private void write(int[] some, ByteWriter out) {

@@ -11,23 +11,29 @@ final class DistinctPartial extends DistinctValuesPartial {
     private final boolean counted;
 
     DistinctPartial(boolean counted, FieldType type, boolean ascending) {
-        super(type, ascending, false);
+        super(type, ascending, false, false);
         this.counted = counted;
     }
 
     @Override
     public List<Result> results(int slot) {
-        return ImmutableList.copyOf(each(slot));
+        return counted
+                ? result(slot).map(count -> Result.of(count.number())).orElse(List.of())
+                : ImmutableList.copyOf(each(slot));
+    }
+
+    /** Only of their number. */
+    @Override
+    DistinctValue resultOf(DistinctValues all, int slot) {
+        return DistinctValue.once(all.count(slot), 0);
     }
 
     @Override
     public Iterator<Result> each(int slot) {
         if (counted) {
-            return values.any(slot)
-                    ? Result.of(values.count(slot)).iterator()
-                    : Iterators.forArray();
+            return results(slot).iterator();
         }
         return Iterators.transform(
-                values.byTime(slot), value -> new Result(value.value(type), 0, null));
+                values().byTime(slot), value -> new Result(value.value(type), 0, null));
     }
 }

@@ -31,12 +31,16 @@ final class DistinctTable {
     /** So many values of a slot are entered whether they repeat or not. */
     private static final int FREE_ENTRIES = 16;
 
+    /** So many of all slots fit into the processor's cache. */
+    private static final int CACHED_ENTRIES = 1 << 12;
+
     private static final int FIRST_ROOM = 8;
 
     private final FieldType type;
     private final boolean ascending;
     private final boolean counted;
     private int size;
+    private int sizeWithRoom; // below it, each slot has room
     private int[] slots;
     private long[] numbers; // hashes, where values are strings
     private byte[][] texts; // null where they are not
@@ -76,6 +80,13 @@ final class DistinctTable {
         return new DistinctTable(type, ascending, counted, Math.max(1, room));
     }
 
+    /** The same, which takes values that do not repeat too while it is small. */
+    DistinctTable small(int expected) {
+        DistinctTable small = empty(Math.min(CACHED_ENTRIES, FIRST_ROOM + expected + expected / 4));
+        small.sizeWithRoom = CACHED_ENTRIES;
+        return small;
+    }
+
     /** How many values have been entered, in all slots. */
     int size() {
         return size;
@@ -88,7 +99,7 @@ final class DistinctTable {
 
     /** What those in memory take, about. */
     long heapBytes() {
-        return heapBytes;
+        return heapBytes + (long) (Integer.BYTES + Long.BYTES) * newest.length;
     }
 
     /** The same of one slot. */
@@ -159,7 +170,7 @@ final class DistinctTable {
 
     /** Whether a slot's values have repeated enough for another one. */
     boolean hasRoom(int slot) {
-        return slot >= credits.length || credits[slot] > -FREE_ENTRIES;
+        return size < sizeWithRoom || slot >= credits.length || credits[slot] > -FREE_ENTRIES;
     }
 
     /** With room or without. The parameters are those of a {@link DistinctValue}. */

@@ -33,14 +33,32 @@ final class DistinctValues {
      * @param counted whether it matters how many rows have a value, and which is the last
      */
     DistinctValues(FieldType type, boolean ascending, boolean counted) {
+        this(type, ascending, new DistinctTable(type, ascending, counted));
+    }
+
+    private DistinctValues(FieldType type, boolean ascending, DistinctTable table) {
         this.type = type;
         this.ascending = ascending;
-        this.table = new DistinctTable(type, ascending, counted);
+        this.table = table;
+    }
+
+    /**
+     * Others of the same call, which count all values as long as these are few.
+     *
+     * @param expected how many there will be, about
+     */
+    DistinctValues forOneSeries(int expected) {
+        return new DistinctValues(type, ascending, table.small(expected));
+    }
+
+    /** How many values the table has had, in all slots. */
+    int entries() {
+        return table.size();
     }
 
     /** What those in memory take, about. */
     long heapBytes() {
-        return table.heapBytes() + listedBytes;
+        return table.heapBytes() + listedBytes + (long) Integer.BYTES * overflows.length;
     }
 
     /** The same of one slot. */
@@ -54,6 +72,10 @@ final class DistinctValues {
 
     boolean any(int slot) {
         return table.any(slot) || hasOverflow(slot);
+    }
+
+    boolean isOnDisk(int slot) {
+        return hasOverflow(slot) && overflows[slot].spill() != Spill.NONE;
     }
 
     private boolean hasOverflow(int slot) {

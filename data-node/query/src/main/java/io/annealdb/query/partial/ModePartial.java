@@ -7,20 +7,21 @@ import java.util.List;
 /** mode(), by the counts of the distinct values. */
 final class ModePartial extends DistinctValuesPartial {
     ModePartial(FieldType type, boolean ascending) {
-        super(type, ascending, true);
+        super(type, ascending, true, type == FieldType.STRING);
     }
 
     @Override
     public List<Result> results(int slot) {
-        if (!values.any(slot)) {
-            return List.of();
-        }
-        DistinctValue best = type == FieldType.BOOLEAN ? commonTruth(slot) : mode(slot);
-        return Result.of(best.value(type));
+        return result(slot).map(mode -> Result.of(mode.value(type))).orElse(List.of());
+    }
+
+    @Override
+    DistinctValue resultOf(DistinctValues all, int slot) {
+        return type == FieldType.BOOLEAN ? commonTruth(all, slot) : mode(all, slot);
     }
 
     /** True where both are equally frequent. */
-    private DistinctValue commonTruth(int slot) {
+    private static DistinctValue commonTruth(DistinctValues values, int slot) {
         DistinctValue best = null;
         for (Iterator<DistinctValue> all = values.byValue(slot); all.hasNext(); ) {
             DistinctValue next = all.next(); // false comes first
@@ -33,7 +34,7 @@ final class ModePartial extends DistinctValuesPartial {
      * Of equally frequent values, InfluxDB takes the greatest whose first row is not after the last
      * row of the one below it; if none repeats, the least.
      */
-    private DistinctValue mode(int slot) {
+    private static DistinctValue mode(DistinctValues values, int slot) {
         DistinctValue best = null;
         for (Iterator<DistinctValue> all = values.modeCandidates(slot); all.hasNext(); ) {
             DistinctValue next = all.next();

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * median(), and percentile() where the answer shows nothing of its point but the value. So values
  * are kept without their times and equal ones counted, and the state can be sent.
  */
-public final class QuantilePartial implements PartialAggregate {
+public final class QuantilePartial extends ValuePartial {
     /** Of a bucket without keys. */
     private static final int BUCKET_BYTES = 128;
 
@@ -165,7 +165,7 @@ public final class QuantilePartial implements PartialAggregate {
         if (tails != null && column.present() == null) {
             tails.add(slots, column.bits(), run.size());
         } else {
-            PartialAggregate.super.addRows(slots, run, columnIndex);
+            super.addRows(slots, run, columnIndex);
         }
     }
 
@@ -279,7 +279,7 @@ public final class QuantilePartial implements PartialAggregate {
         }
     }
 
-    /** Whether some bucket does not have all its values. */
+    @Override
     public boolean isThinned() {
         moveTails();
         return thinned;
@@ -338,13 +338,13 @@ public final class QuantilePartial implements PartialAggregate {
         complete(slot).send(out);
     }
 
-    /** What {@link #send} has to read. */
+    @Override
     public long bytesOnDisk(int slot) {
         moveTails();
         return unpacked(slot) == null ? 0 : unpacked(slot).bytesOnDisk();
     }
 
-    /** Leaves a bucket that has values to the next pass. */
+    @Override
     public void lose(int slot) {
         change(slot, keys -> keys.lose(0));
     }

@@ -118,7 +118,7 @@ final class AggregateReads {
      * @param ascending the order in which groups will be asked for
      */
     GroupTotals totals(Aggregation what, SeriesGroups listed, boolean ascending) {
-        if (!what.mayTakeTwoPasses()
+        if (!what.mayTakeTwoPasses() && !what.countsDistinctValues()
                 || !Iterables.all(withValues(), read -> isComputedThere(read, what))) {
             return totals(what, listed, ascending, asked);
         }
@@ -142,6 +142,7 @@ final class AggregateReads {
                         context.holding());
         try {
             aggregate(listed, what, ofShards, out);
+            out.makeRoomForResults(bound.aggregates().size());
             return out;
         } catch (RuntimeException e) {
             out.close();

@@ -29,7 +29,8 @@ import java.util.function.Function;
  *                                 └─ one is not ─▶ all values ─────────────────▶ answer
  * </pre>
  *
- * An answer is of its last pass alone, so writes between the passes do no harm.
+ * An answer is of its last pass alone, so writes between the passes do no harm. Where distinct
+ * values are counted, the first pass only picks, and all values follow if that is not exact.
  */
 final class QuantilePasses {
     /** Each is sent with its place, for each bucket. */
@@ -63,37 +64,47 @@ final class QuantilePasses {
                         .map(ShardSource.class::cast)
                         .distinct()
                         .toList();
-        Quantiles picked = mayPick ? picked(what, Quantiles.of(calls), shards) : Quantiles.NONE;
         long counted = budget.mark();
-        QuantilePass first =
-                QuantilePass.first(
-                        sampled(what, calls, shards),
-                        mayPick ? tails(what, Quantiles.of(calls), shards) : TailLimits.NONE,
-                        picked,
-                        shardBuckets(what, shards));
+        QuantilePass first = first(what, calls, shards, mayPick);
         GroupTotals totals = read.apply(first);
         if (areExact(totals, calls)) {
             return totals;
         }
-        QuantileRanges ranges = new QuantileTotals(totals, calls).ranges();
-        totals.close();
-        budget.rewind(counted);
-        totals = read.apply(first.second(ranges));
-        if (areExact(totals, calls)) {
-            return totals;
+        if (!first.picksDistinct()) {
+            QuantileRanges ranges = new QuantileTotals(totals, calls).ranges();
+            totals.close();
+            budget.rewind(counted);
+            totals = read.apply(first.second(ranges));
+            if (areExact(totals, calls)) {
+                return totals;
+            }
         }
         totals.close();
         budget.rewind(counted);
         return read.apply(QuantilePass.WHOLE);
     }
 
-    /** None unless a series has all rows of a bucket in one shard. */
-    private static Quantiles picked(Aggregation what, Quantiles all, List<ShardSource> shards) {
-        boolean possible =
-                !what.tags().isEmpty()
-                        && all.size() <= PICKED_MAX
-                        && ExactSums.hasBucketsWithinShardGroups(shards, what.times());
-        return possible ? all : Quantiles.NONE;
+    private static QuantilePass first(
+            Aggregation what, List<Aggregate> calls, List<ShardSource> shards, boolean mayPick) {
+        Quantiles all = Quantiles.of(calls);
+        boolean picks = mayPick && canPick(what, all, shards);
+        if (what.countsDistinctValues()) {
+            return picks
+                    ? QuantilePass.picking(all, shardBuckets(what, shards))
+                    : QuantilePass.WHOLE;
+        }
+        return QuantilePass.first(
+                sampled(what, calls, shards),
+                mayPick ? tails(what, all, shards) : TailLimits.NONE,
+                picks ? all : Quantiles.NONE,
+                shardBuckets(what, shards));
+    }
+
+    /** Not unless a series has all rows of a bucket in one shard. */
+    private static boolean canPick(Aggregation what, Quantiles all, List<ShardSource> shards) {
+        return !what.tags().isEmpty()
+                && all.size() <= PICKED_MAX
+                && ExactSums.hasBucketsWithinShardGroups(shards, what.times());
     }
 
     private static SampleLimits sampled(

@@ -90,7 +90,7 @@ class WideTotalsTest {
 
         totals.take(run(0, true));
 
-        assertThat(largest.get()).isBetween(1L, totals.heapBytes() / 2);
+        assertThat(largest.get()).isBetween(1L, totals.heapBytes() * 2 / 3);
     }
 
     @Test

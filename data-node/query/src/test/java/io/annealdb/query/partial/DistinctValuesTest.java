@@ -145,7 +145,7 @@ class DistinctValuesTest {
                                         value.first(),
                                         value.last()));
 
-        assertThat(values.heapBytes()).isEqualTo(table.heapBytes());
+        assertThat(values.heapBytes(0)).isEqualTo(table.heapBytes(0));
         assertThat(values.count(0)).isEqualTo(expected.size());
     }
 }

@@ -100,7 +100,9 @@ final class ReadMessages {
 
     static TotalsRequest encode(ShardId shard, TotalsQuestion question, boolean asItIs) {
         TotalsRequest.Builder request = TotalsRequest.newBuilder();
-        if (question.pass() != QuantilePass.WHOLE) {
+        if (question.pass().picksDistinct()) {
+            request.setDistinctPass(encode(question.pass()));
+        } else if (question.pass() != QuantilePass.WHOLE) {
             request.setQuantilePass(encode(question.pass()));
         }
         return request.setShardId(shard.value())
@@ -172,10 +174,11 @@ final class ReadMessages {
     }
 
     private static QuantilePass pass(TotalsRequest request) {
-        if (!request.hasQuantilePass()) {
+        boolean distinct = request.hasDistinctPass();
+        if (!distinct && !request.hasQuantilePass()) {
             return QuantilePass.WHOLE;
         }
-        QuantilePassProto pass = request.getQuantilePass();
+        QuantilePassProto pass = distinct ? request.getDistinctPass() : request.getQuantilePass();
         return new QuantilePass(
                 new SampleLimits(pass.getSampledMin(), pass.getSampledGroupsMax()),
                 pass.hasTailShare()
@@ -185,6 +188,7 @@ final class ReadMessages {
                         ? Optional.of(QuantileRanges.decode(pass.getRanges().toByteArray()))
                         : Optional.empty(),
                 new Quantiles(pass.getPickedRanksList(), pass.getPickedMedian()),
+                distinct,
                 pass.getShardBuckets());
     }
 

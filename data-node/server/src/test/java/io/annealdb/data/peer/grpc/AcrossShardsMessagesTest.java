@@ -84,5 +84,10 @@ class AcrossShardsMessagesTest {
         assertThat(received(median).pass()).isSameAs(QuantilePass.WHOLE);
         assertThat(received(median.in(first)).pass()).isEqualTo(first);
         assertThat(received(median.in(second)).pass().ranges()).isPresent();
+        QuantilePass picking = QuantilePass.picking(picked, 24);
+        assertThat(received(median.in(picking)).pass()).isEqualTo(picking);
+        assertThat(ReadMessages.encode(SHARD, median.in(picking), false).hasQuantilePass())
+                .as("what a peer of an earlier release reads")
+                .isFalse();
     }
 }

@@ -2,17 +2,18 @@ package io.annealdb.query.exec;
 
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesKey;
+import io.annealdb.query.partial.DistinctValuesPartial;
+import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.QuantilePartial;
-import io.annealdb.query.partial.Quantiles;
 
 /**
- * Where each group is one series, keeps only the quantiles of its buckets once it has ended. That
+ * Where each group is one series, keeps only the results of its buckets once it has ended. That
  * another shard has a series of the same group shows when they are merged.
  */
-final class QuantilePicking implements QuantileThinning {
+final class ResultPicking implements QuantileThinning {
     private static final int NONE = -1;
 
-    private final Quantiles picked;
+    private final QuantilePass pass;
     private final int[] calls;
     private final long seriesBytesMax;
     private SeriesKey series; // whose rows came last
@@ -21,10 +22,11 @@ final class QuantilePicking implements QuantileThinning {
     private long bytesBefore;
 
     /**
+     * @param calls those that keep values
      * @param seriesBytesMax a series with more values may go to disk, and is not picked from then
      */
-    QuantilePicking(Quantiles picked, int[] calls, long seriesBytesMax) {
-        this.picked = picked;
+    ResultPicking(QuantilePass pass, int[] calls, long seriesBytesMax) {
+        this.pass = pass;
         this.calls = calls;
         this.seriesBytesMax = seriesBytesMax;
     }
@@ -65,11 +67,14 @@ final class QuantilePicking implements QuantileThinning {
     private void pick(GroupStates states) {
         int[] slots = states.slots(group);
         for (int call : calls) {
-            if (states.calls().changing(call) instanceof QuantilePartial state) {
+            PartialAggregate state = states.calls().changing(call);
+            if (state instanceof DistinctValuesPartial values && pass.picksDistinct()) {
+                values.pick();
+            } else if (state instanceof QuantilePartial keys && pass.picked().size() > 0) {
                 for (int slot : slots) {
                     int cell = states.cells().find(slot, call);
                     if (cell != Cells.NONE) {
-                        state.pick(cell, picked);
+                        keys.pick(cell, pass.picked());
                     }
                 }
             }

@@ -25,6 +25,9 @@ final class PackedBuckets {
     /** A bucket that grows and is not the last moves to the end, if it has no more than these. */
     private static final int MOVED_KEYS_MAX = 32;
 
+    /** And no more than so many times those that come: it has the values of a few series. */
+    private static final int MOVES_MAX = 3;
+
     private static final int LENGTH_BITS = 12;
     private static final int LENGTH_MASK = (1 << LENGTH_BITS) - 1;
     private static final int PLACES_MAX = 255;
@@ -152,7 +155,9 @@ final class PackedBuckets {
         }
         int count = count(slot);
         boolean last = starts[slot] + count == size;
-        if (isPicked(slot) || more > keysMax - count || !last && count > MOVED_KEYS_MAX) {
+        if (isPicked(slot)
+                || more > keysMax - count
+                || !last && count > Math.min(MOVED_KEYS_MAX, MOVES_MAX * more)) {
             return -1;
         }
         reserve(1 + count + more); // may move it
@@ -303,7 +308,10 @@ final class PackedBuckets {
                         Arrays.copyOfRange(longs, from + places, from + 2 * places)));
     }
 
-    /** Fills a slot that is not here with a copy of a bucket; false if that does not fit. */
+    /**
+     * Fills a slot that is not here with a copy of a bucket; false unless that is picked or very
+     * small: others are mostly merged next, and would be unpacked for it.
+     */
     boolean pack(int slot, BucketKeys keys) {
         long count = keys.count();
         PickedKeys picked = keys.picked().orElse(null);
@@ -312,7 +320,7 @@ final class PackedBuckets {
             setPicked(offset, picked.places(), picked.keys());
             return true;
         }
-        if (count == 0 || count > keysMax || !keys.lists(1) || keys.bytesOnDisk() > 0) {
+        if (count == 0 || count > MOVED_KEYS_MAX || !keys.lists(1) || keys.bytesOnDisk() > 0) {
             return false;
         }
         int offset = append(slot, 0, (int) count);

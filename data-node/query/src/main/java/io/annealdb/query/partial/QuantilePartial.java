@@ -149,10 +149,13 @@ public final class QuantilePartial extends ValuePartial {
             tails.add(slot, bits, from, to);
             return;
         }
-        if (from == to || packs(slot) && packed.add(slot, bits, from, to)) {
-            return;
+        BucketKeys keys = unpacked(slot);
+        if (keys == null) {
+            if (from == to || !samplesAll && packed.add(slot, bits, from, to)) {
+                return;
+            }
+            keys = at(slot);
         }
-        BucketKeys keys = at(slot);
         if (keys.isNarrowed() && scratch.length <= to - from) {
             scratch = new long[bits.length + 1];
         }

@@ -63,11 +63,15 @@ class PackedBucketsTest {
     private static PackedBuckets copied(
             PackedBuckets packed, Map<Integer, List<Long>> expected, Random random) {
         PackedBuckets copy = new PackedBuckets(false);
-        copy.expectPicks();
         for (int slot : expected.keySet()) {
             switch (random.nextInt(3)) {
                 case 0 -> assertThat(copy.addAll(slot, packed, slot)).isTrue();
-                case 1 -> assertThat(copy.pack(slot, packed.unpacked(slot))).isTrue();
+                case 1 -> {
+                    if (!copy.pack(slot, packed.unpacked(slot))) {
+                        assertThat(packed.isPicked(slot)).isFalse();
+                        copy.addAll(slot, packed, slot);
+                    }
+                }
                 default -> {
                     ByteWriter out = new ByteWriter(64);
                     packed.save(slot, out);

@@ -123,7 +123,7 @@ final class TotalsParts implements Iterator<byte[]> {
             int cell = states.cells().find(slot, call);
             if (cell != Cells.NONE && states.calls().get(call) instanceof ValuePartial state) {
                 long read = onDisk + state.bytesOnDisk(cell);
-                long held = inMemory + state.spillable(cell);
+                long held = inMemory + state.spillable(cell) + state.pickedBytes(cell);
                 if (read > BUCKET_BYTES_MAX || read + held > BUCKET_HEAP_BYTES_MAX) {
                     state.lose(cell);
                 } else {

@@ -119,6 +119,11 @@ public abstract class DistinctValuesPartial extends ValuePartial {
     }
 
     @Override
+    public long pickedBytes(int slot) {
+        return picked.textBytes(slot);
+    }
+
+    @Override
     public long spillable(int slot) {
         return values().heapBytes(slot);
     }

@@ -36,6 +36,11 @@ final class PickedResults {
                 + textBytes;
     }
 
+    /** What the string of a bucket takes; 0 without one. */
+    long textBytes(int slot) {
+        return texts != null && has(slot) && texts[slot] != null ? texts[slot].length : 0;
+    }
+
     boolean isEmpty() {
         return kinds.length == 0;
     }

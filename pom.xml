@@ -25,55 +25,58 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
-    <grpc.version>1.85.1</grpc.version>
-    <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <guava.version>33.8.0-jre</guava.version>
+    <!-- 2026.3 depends on modules that are not on Maven Central. Core and bytes are those that its other modules use. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
     <chronicle-core.version>2026.3</chronicle-core.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
-    <prometheus-metrics.version>1.4.3</prometheus-metrics.version>
-    <ratis.version>3.3.0</ratis.version>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
+    <ratis.version>3.3.1</ratis.version>
     <scalecube.version>2.7.10</scalecube.version>
-    <netty.version>4.1.141.Final</netty.version>
-    <jetty.version>12.1.14</jetty.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <reactor.version>3.9.1</reactor.version>
+    <reactor-netty.version>1.4.1</reactor-netty.version>
+    <jna.version>5.19.1</jna.version>
+    <jetty.version>12.1.16</jetty.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.0</jackson.version>
+    <!-- The MessagePack format is built on Jackson 2. -->
+    <jackson.version>2.23.1</jackson.version>
     <msgpack.version>0.9.12</msgpack.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <roaringbitmap.version>1.6.29</roaringbitmap.version>
-    <zstd-jni.version>1.5.7-28</zstd-jni.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <logback.version>1.6.10</logback.version>
+    <roaringbitmap.version>2.0.0</roaringbitmap.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <hpack.version>1.0.2</hpack.version>
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <influxdb-java.version>2.25</influxdb-java.version>
     <influxdb-client.version>8.0.0</influxdb-client.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <metrics-influxdb.version>1.1.0</metrics-influxdb.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <surefire.version>3.6.1</surefire.version>
-    <!-- The last that runs on Java 17: see the profile java-25. -->
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <surefire.version>3.7.0</surefire.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- Chronicle Map reaches into the JDK; the launcher, anneal, has the same flags. -->
     <chronicle.flags>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED</chronicle.flags>
-    <!-- What Java 24 and newer want besides: see the profile java-24. -->
-    <jdk.flags/>
+    <!-- Libraries load native code and use sun.misc.Unsafe (JEP 472, JEP 498). -->
+    <jdk.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdk.flags>
     <excluded.tags>long | campaign | bench</excluded.tags>
     <!-- Checking the format takes most of a minute: the profile "long" does it. -->
     <format.phase>none</format.phase>
@@ -102,8 +105,11 @@
 
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
-      <!-- Of gossip, newer than scalecube's own; gRPC and Ratis have theirs inside. -->
+      <!-- Netty and Reactor are those of gossip, newer than scalecube's own; gRPC and Ratis have their Netty inside. -->
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version></dependency>
+      <dependency><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty</artifactId><version>${reactor-netty.version}</version></dependency>
+      <dependency><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-core</artifactId><version>${reactor-netty.version}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -126,27 +132,28 @@
         <!-- SWIM over TCP needs neither HTTP nor QUIC. -->
         <exclusions>
           <exclusion><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-http</artifactId></exclusion>
-          <exclusion><groupId>io.projectreactor.netty.incubator</groupId><artifactId>reactor-netty-incubator-quic</artifactId></exclusion>
+          <exclusion><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-quic</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency>
         <groupId>io.scalecube</groupId><artifactId>scalecube-transport-netty</artifactId><version>${scalecube.version}</version>
         <exclusions>
           <exclusion><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-http</artifactId></exclusion>
-          <exclusion><groupId>io.projectreactor.netty.incubator</groupId><artifactId>reactor-netty-incubator-quic</artifactId></exclusion>
+          <exclusion><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-quic</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <!-- Maven Central has this module up to 3.3.0. -->
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.3.0</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>${roaringbitmap.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd-jni.version}</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>${hash4j.version}</version></dependency>
-      <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
+      <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId><version>${aircompressor.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId><version>${bcrypt.version}</version></dependency>
@@ -170,8 +177,10 @@
       <!-- Named by no module of ours: libraries bring several versions of these, and this one is taken. -->
       <dependency><groupId>net.openhft</groupId><artifactId>chronicle-core</artifactId><version>${chronicle-core.version}</version></dependency>
       <dependency><groupId>net.openhft</groupId><artifactId>chronicle-bytes</artifactId><version>${chronicle-core.version}</version></dependency>
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.52.0</version></dependency>
-      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.14.0</version></dependency>
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna-platform</artifactId><version>${jna.version}</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.54.0</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
@@ -184,8 +193,8 @@
       <dependency><groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId><version>${influxdb-client.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-influx</artifactId><version>${micrometer.version}</version><scope>test</scope></dependency>
       <dependency><groupId>com.github.davidb</groupId><artifactId>metrics-influxdb</artifactId><version>${metrics-influxdb.version}</version><scope>test</scope></dependency>
-      <dependency><groupId>com.squareup.retrofit2</groupId><artifactId>retrofit</artifactId><version>2.11.0</version></dependency>
-      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>1.9.10</version></dependency>
+      <dependency><groupId>com.squareup.retrofit2</groupId><artifactId>retrofit</artifactId><version>3.0.0</version></dependency>
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.5.0</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -239,14 +248,14 @@
           <configuration>
             <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
             <pluginId>grpc-java</pluginId>
-            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${protoc-gen-grpc-java.version}:exe:${os.detected.classifier}</pluginArtifact>
+            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
             <pluginParameter>@generated=omit</pluginParameter>
             <protoSourceRoot>${project.basedir}/src/main/protobuf</protoSourceRoot>
           </configuration>
           <executions><execution><goals><goal>compile</goal><goal>compile-custom</goal></goals></execution></executions>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
@@ -262,15 +271,15 @@
     <plugins>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
       <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions>
           <execution>
             <id>tools-and-versions</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <requireUpperBoundDeps/>
               </rules>
             </configuration>
@@ -281,18 +290,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>java-24</id>
-      <activation><jdk>[24,)</jdk></activation>
-      <properties>
-        <jdk.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdk.flags>
-      </properties>
-    </profile>
-    <profile>
-      <id>java-25</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><google-java-format.version>1.30.0</google-java-format.version></properties>
-    </profile>
     <profile>
       <!-- The formatter uses the compiler's internals, which each JDK changes: the build must not depend on it there. -->
       <id>java-26</id>

@@ -26,8 +26,8 @@
     <!-- Looked up by name where the key is that of a role, as on Kubernetes. -->
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <!-- For the socket of systemd; the version that Chronicle Map brings. -->
-    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>5.5.0</version></dependency>
+    <!-- Chronicle Map brings it; a test binds the socket of systemd with it. -->
+    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-meta-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
@@ -38,7 +38,7 @@
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <!-- Libraries that are shipped, and the versions of them with holes that are known. The id has the day on which
            that was last looked up: -Padvisories asks again; then correct the list and the day. Without a fixed release
-           on that day: grpc-netty-shaded 1.85.1 has netty 4.2.17 inside (4.2.18 closes more), ratis-thirdparty-misc
+           on that day: grpc-netty-shaded 1.86.0 has netty 4.2.17 inside (4.2.18 closes more), ratis-thirdparty-misc
            1.1.0 has 4.1.136 (4.1.138), and msgpack-core 0.9.12 has CVE-2026-90473. -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -56,7 +56,7 @@
                     <exclude>com.google.guava:guava:(,32.0.0)</exclude> <!-- CVE-2023-2976 -->
                     <exclude>com.google.protobuf:*:(,4.28.2)</exclude> <!-- CVE-2024-7254 -->
                     <exclude>commons-io:commons-io:(,2.14.0)</exclude> <!-- CVE-2024-47554 -->
-                    <exclude>io.airlift:aircompressor:(,2.0.3)</exclude> <!-- CVE-2025-67721 -->
+                    <exclude>io.airlift:aircompressor-v3:(,3.4)</exclude> <!-- CVE-2025-67721 -->
                     <exclude>io.netty:*:(,4.1.138.Final)</exclude> <!-- CVE-2026-45416, CVE-2026-56819 and others -->
                     <exclude>org.apache.commons:commons-compress:(,1.26.0)</exclude> <!-- CVE-2024-25710 -->
                     <exclude>org.apache.commons:commons-lang3:(,3.18.0)</exclude> <!-- CVE-2025-48924 -->
@@ -232,7 +232,7 @@
       <!-- Packages for Debian's and Red Hat's families: the distribution, and what deploy/package has. Jars are compressed
            already, so that the .deb compresses nothing. -->
       <plugin>
-        <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version>
+        <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
         <executions>
           <execution>
             <id>deb</id>
@@ -303,7 +303,7 @@
               <evalHostname>false</evalHostname>
               <requires>
                 <!-- Not every distribution tells the version in the same way. -->
-                <require><name>(java-headless &gt;= 1:17 or java-17-headless or java-21-headless or java-25-headless)</name></require>
+                <require><name>(java-headless &gt;= 1:25 or java-25-headless or temurin-25-jdk)</name></require>
                 <require><name>rpmlib(RichDependencies)</name><version>4.12.0-1</version><flags>LESS,EQUAL,RPMLIB</flags></require>
               </requires>
               <prerequisites><prerequisite>/usr/sbin/useradd</prerequisite></prerequisites>
@@ -386,7 +386,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.owasp</groupId><artifactId>dependency-check-maven</artifactId><version>12.2.2</version>
+            <groupId>org.owasp</groupId><artifactId>dependency-check-maven</artifactId><version>13.0.0</version>
             <configuration>
               <failBuildOnCVSS>4</failBuildOnCVSS>
               <nvdApiKeyEnvironmentVariable>NVD_API_KEY</nvdApiKeyEnvironmentVariable>

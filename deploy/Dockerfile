@@ -1,6 +1,6 @@
 # One image for every kind of node and for the operator's commands; docs/containers.md says how to run it:
 #   docker build -f deploy/Dockerfile -t annealdb:0.1.0 .
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -q -DskipTests -Dspotless.check.skip=true -Dpackages.skip=true package \
@@ -9,9 +9,9 @@ RUN mvn -B -q -DskipTests -Dspotless.check.skip=true -Dpackages.skip=true packag
 # too, and do without. Then its classes and those of the program are archived, so that nodes start in half the time.
 ENV JAVA_HOME=/opt/jre
 RUN "$(dirname "$(readlink -f "$(command -v javac)")")/jlink" --output "$JAVA_HOME" \
-        --strip-java-debug-attributes --no-header-files --no-man-pages --compress 2 --add-modules \
+        --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-6 --add-modules \
 java.compiler,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,\
-jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.random,jdk.unsupported,jdk.zipfs \
+jdk.compiler,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs \
  && "$JAVA_HOME/bin/java" -Xshare:dump -Xlog:disable \
  && /opt/annealdb/anneal rehearse
 # The native libraries that jars bring: a node would unpack them in /tmp, from where a container may not load any.

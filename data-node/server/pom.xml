@@ -16,7 +16,7 @@
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-cluster</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-transport-netty</artifactId></dependency>
-    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
+    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId></dependency>

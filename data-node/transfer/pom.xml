@@ -8,7 +8,7 @@
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-points</artifactId></dependency>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-proto</artifactId></dependency>
-    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
+    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -28,11 +28,9 @@ final class StartScript {
                     "--sun-misc-unsafe",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=",
-                    "-XX:GCLockerRetryAllocationCount=",
                     "-XX:G1HeapRegionSize=",
                     "-XX:SharedArchiveFile=",
                     "-Xlog:cds",
-                    "-Djava.locale.providers=",
                     "-Djdk.nio.maxCachedBufferSize=",
                     "-XX:Tier0",
                     "-XX:Tier3",
@@ -40,11 +38,6 @@ final class StartScript {
                     "-XX:MaxInlineLevel=",
                     "-XX:FreqInlineSize=",
                     "-XX:InlineSmallCode=",
-                    "-XX:-C1UpdateMethodData",
-                    "-XX:TypeProfileLevel=",
-                    "-XX:MinInlin",
-                    "-XX:InlineFrequency",
-                    "-XX:MaxTrivialSize=",
                     "-XX:+UseTransparentHugePages");
 
     private StartScript() {}

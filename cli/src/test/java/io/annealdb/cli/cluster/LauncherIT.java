@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,17 +87,20 @@ class LauncherIT {
         return said;
     }
 
-    /** Without the flag a node on busy cores ends for heap while half of that is garbage. */
     @Test
-    @Tag("long")
-    @EnabledForJreRange(max = JRE.JAVA_21)
-    void allocationsOfNodesWaitForCollectionsThatNativeCodeDelays(@TempDir Path dir)
-            throws IOException {
-        DevCluster.start(dir, 1, 1).close();
+    void anOlderJavaIsRefusedWithWhatToInstall(@TempDir Path jdk) throws Exception {
+        Path java = Files.createDirectory(jdk.resolve("bin")).resolve("java");
+        Files.setPosixFilePermissions(
+                Files.createFile(java), PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21.0.8\"\n");
+        ProcessBuilder builder = new ProcessBuilder(DevCluster.anneal().getFirst(), "status");
+        builder.redirectErrorStream(true).environment().put("JAVA_HOME", jdk.toString());
 
-        assertThat(dir.resolve("run").resolve("data-1.start"))
-                .content()
-                .contains("-XX:GCLockerRetryAllocationCount=100");
+        Process process = builder.start();
+        String said = process.inputReader().readAllAsString();
+
+        assertThat(process.waitFor()).isOne();
+        assertThat(said).contains("is Java 21; install a JDK, 25 or newer, or set JAVA_HOME.");
     }
 
     /** Without the flag large answers use up the direct memory, a thread at a time. */
@@ -111,7 +114,6 @@ class LauncherIT {
                 .contains("-Djdk.nio.maxCachedBufferSize=");
     }
 
-    /** Some of them without the others would leave the second compiler without profiles. */
     @Test
     @Tag("long")
     void nodesOfADevClusterGetAllSettingsOfTheCompilers(@TempDir Path dir) throws IOException {
@@ -125,7 +127,7 @@ class LauncherIT {
 
     private static List<String> compilerFlags(ProcessHandle process) {
         return Stream.of(process.info().arguments().orElseThrow())
-                .filter(flag -> flag.matches("-XX:[^=]*(Tier\\d|C1|Inlin|Profile|Trivial).*"))
+                .filter(flag -> flag.matches("-XX:[^=]*(Tier\\d|Inlin).*"))
                 .toList();
     }
 }

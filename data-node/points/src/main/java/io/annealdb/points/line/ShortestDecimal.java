@@ -4,7 +4,7 @@ import java.math.BigInteger;
 
 /**
  * The shortest decimal that reads back as a given double, and of those the closest to it: what Go,
- * and so InfluxDB, prints. (Java 17's own conversion sometimes gives a digit too many.)
+ * and so InfluxDB, prints. (Java's own conversion makes a string, of two digits at least.)
  *
  * <p>The way is Raffaello Giulietti's, "The Schubfach way to render doubles", 2020: the interval of
  * reals that round to the double is scaled by a power of ten so that it holds at least one and at

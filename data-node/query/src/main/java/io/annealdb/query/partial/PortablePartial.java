@@ -5,10 +5,7 @@ import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.query.Spill;
 import java.util.List;
 
-/**
- * A state of fixed size with one result a bucket, which nodes of all releases exchange. A class,
- * since Java 17 is slow where one object is cast to two interfaces in turn.
- */
+/** A state of fixed size with one result a bucket, which nodes of all releases exchange. */
 public abstract class PortablePartial implements PartialAggregate {
     /** Whether a bucket has a result; there is no second one. */
     public abstract boolean any(int slot);

@@ -22,7 +22,7 @@ final class EventLoop implements Executor {
         LoopThread(EventLoop loop, Runnable work) {
             super(work);
             this.loop = loop;
-            setName("http-loop-" + getId());
+            setName("http-loop-" + threadId());
         }
     }
 

@@ -34,7 +34,7 @@ final class RequestThreads extends QueuedThreadPool {
     @Override
     public Thread newThread(Runnable work) {
         Thread thread = new Thread(null, work, getName(), STACK_BYTES);
-        thread.setName(getName() + "-" + thread.getId());
+        thread.setName(getName() + "-" + thread.threadId());
         thread.setDaemon(isDaemon());
         return thread;
     }

@@ -33,7 +33,7 @@ final class HeapWatch implements AutoCloseable {
 
     private static final Duration RECENT = Duration.ofSeconds(5);
 
-    /** Those of G1 that leave garbage among old objects; the second is listed from Java 20 on. */
+    /** Those of G1 that leave garbage among old objects. */
     private static final Set<String> SMALL_COLLECTIONS =
             Set.of("G1 Young Generation", "G1 Concurrent GC");
 
@@ -70,14 +70,10 @@ final class HeapWatch implements AutoCloseable {
     /** Those for young objects are emptied by each collection. */
     private static List<MemoryPoolMXBean> oldPools() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(
-                        pool ->
-                                pool.getType() == MemoryType.HEAP
-                                        && pool.isUsageThresholdSupported())
-                .filter(
-                        pool ->
-                                pool.isCollectionUsageThresholdSupported()
-                                        && pool.getUsage().getMax() > 0)
+                .filter(pool ->
+                        pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+                .filter(pool ->
+                        pool.isCollectionUsageThresholdSupported() && pool.getUsage().getMax() > 0)
                 .toList();
     }
 

@@ -28,7 +28,7 @@ public final class WorkProgress {
 
     /** The current thread begins the work. */
     public void begin() {
-        worker = Thread.currentThread().getId();
+        worker = Thread.currentThread().threadId();
         checkpoint();
     }
 

@@ -190,16 +190,12 @@ public final class QueryRegistry {
         }
         Each.sorted(large, query -> -query.allocated()).stream()
                 .limit((large.size() + 3) / 4)
-                .forEach(
-                        query -> {
-                            query.tooLarge = true;
-                            query.calls.cancel(null);
-                            killed.inc();
-                            LOG.warn(
-                                    "The heap is nearly full: query {} is ended: {}",
-                                    query.id,
-                                    query);
-                        });
+                .forEach(query -> {
+                    query.tooLarge = true;
+                    query.calls.cancel(null);
+                    killed.inc();
+                    LOG.warn("The heap is nearly full: query {} is ended: {}", query.id, query);
+                });
         return true;
     }
 
@@ -211,7 +207,7 @@ public final class QueryRegistry {
         private final Instant deadline;
         private final Instant slowFrom;
         private final Context.CancellableContext calls = Context.ROOT.withCancellation();
-        private final long thread = Thread.currentThread().getId();
+        private final long thread = Thread.currentThread().threadId();
         private final long allocatedBefore = THREADS.getThreadAllocatedBytes(thread);
         private final QueryMemory.Room room = memory.enter();
         private boolean hasPlace; // set before another thread sees it

@@ -2,6 +2,7 @@ package io.annealdb.data.warmup;
 
 import com.codahale.metrics.MetricRegistry;
 import com.google.common.io.Closer;
+import com.google.common.net.InetAddresses;
 import io.annealdb.data.account.AccountSettings;
 import io.annealdb.data.account.Accounts;
 import io.annealdb.data.http.HttpConfig;
@@ -36,7 +37,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.URL;
+import java.net.URI;
 import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -177,16 +178,18 @@ final class Example implements WarmUp.Database {
      * @param asDashboard with times as numbers, and compressed
      */
     String ask(String statement, boolean asDashboard) throws IOException {
-        URL query =
-                new URL(
-                        "http",
-                        InetAddress.getLoopbackAddress().getHostAddress(),
-                        server.port(),
-                        (asDashboard ? "/query?epoch=ms&db=" : "/query?db=")
+        String host = InetAddresses.toUriString(InetAddress.getLoopbackAddress());
+        URI query =
+                URI.create(
+                        "http://"
+                                + host
+                                + ":"
+                                + server.port()
+                                + (asDashboard ? "/query?epoch=ms&db=" : "/query?db=")
                                 + DATABASE
                                 + "&q="
                                 + URLEncoder.encode(statement, StandardCharsets.UTF_8));
-        URLConnection call = query.openConnection(Proxy.NO_PROXY);
+        URLConnection call = query.toURL().openConnection(Proxy.NO_PROXY);
         call.setRequestProperty("Accept-Encoding", asDashboard ? "gzip" : "identity");
         try (InputStream sent = call.getInputStream();
                 InputStream answer = asDashboard ? new GZIPInputStream(sent) : sent) {

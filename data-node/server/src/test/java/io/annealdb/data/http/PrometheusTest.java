@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.airlift.compress.snappy.SnappyCompressor;
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.annealdb.data.http.answer.DocumentBytes;
 import io.annealdb.data.http.prometheus.MessageTooLargeException;
 import io.annealdb.data.http.prometheus.RemoteSeries;
@@ -171,21 +171,17 @@ class PrometheusTest {
         for (String path : List.of("/api/v1/prom/write", "/api/v1/prom/read")) {
             assertThat(post(path, nonsense))
                     .satisfies(reply -> assertThat(reply.statusCode()).isEqualTo(400))
-                    .satisfies(
-                            reply ->
-                                    assertThat(reply.body())
-                                            .asString()
-                                            .contains("database is required"));
+                    .satisfies(reply ->
+                            assertThat(reply.body()).asString().contains("database is required"));
             assertThat(post(path + "?db=x", nonsense).statusCode()).isEqualTo(404);
             for (byte[] body :
                     List.of(nonsense, new byte[0], new byte[] {-1, -1, -1, -1, 127, 0})) {
                 assertThat(post(path + "?db=db", body))
                         .satisfies(reply -> assertThat(reply.statusCode()).isEqualTo(400))
-                        .satisfies(
-                                reply ->
-                                        assertThat(reply.body())
-                                                .asString()
-                                                .contains("snappy: corrupt input"));
+                        .satisfies(reply ->
+                                assertThat(reply.body())
+                                        .asString()
+                                        .contains("snappy: corrupt input"));
             }
         }
     }
@@ -212,7 +208,7 @@ class PrometheusTest {
     }
 
     private static byte[] packed(byte[] message) {
-        SnappyCompressor compressor = new SnappyCompressor();
+        SnappyJavaCompressor compressor = new SnappyJavaCompressor();
         byte[] out = new byte[compressor.maxCompressedLength(message.length)];
         return Arrays.copyOf(
                 out, compressor.compress(message, 0, message.length, out, 0, out.length));
@@ -378,8 +374,8 @@ class PrometheusTest {
     }
 
     private static byte[] unpacked(byte[] packed) {
-        byte[] out = new byte[SnappyDecompressor.getUncompressedLength(packed, 0)];
-        new SnappyDecompressor().decompress(packed, 0, packed.length, out, 0, out.length);
+        byte[] out = new byte[new SnappyJavaDecompressor().getUncompressedLength(packed, 0)];
+        new SnappyJavaDecompressor().decompress(packed, 0, packed.length, out, 0, out.length);
         return out;
     }
 }

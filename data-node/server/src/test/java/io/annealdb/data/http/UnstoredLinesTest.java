@@ -26,7 +26,8 @@ class UnstoredLinesTest {
                         """
                         partial write: invalid field name: input field "time" on measurement "m" is invalid
                         unable to parse 'a': missing fields
-                        unable to parse 'b': missing fields dropped=2""");
+                        unable to parse 'b': missing fields dropped=2\
+                        """);
     }
 
     @Test
@@ -34,9 +35,7 @@ class UnstoredLinesTest {
         addPiece("x".repeat(3 * UnstoredLines.QUOTED_MAX) + "\ny\nz");
         assertThatThrownBy(unstored::refuseIfAny)
                 .hasMessageEndingWith("missing fields\nunable to parse 2 more lines")
-                .satisfies(
-                        e ->
-                                assertThat(e.getMessage())
-                                        .hasSizeLessThan(2 * UnstoredLines.QUOTED_MAX));
+                .satisfies(e ->
+                        assertThat(e.getMessage()).hasSizeLessThan(2 * UnstoredLines.QUOTED_MAX));
     }
 }

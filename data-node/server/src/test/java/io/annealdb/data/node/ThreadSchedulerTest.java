@@ -12,8 +12,8 @@ class ThreadSchedulerTest {
     private final AtomicBoolean full = new AtomicBoolean();
 
     /**
-     * Throws what the JVM does at the limit of processes. Not from {@link Thread#start}: the pools
-     * of Java 21 pass it by.
+     * Throws what the JVM does at the limit of processes. Not from {@link Thread#start}: the JDK's
+     * pools bypass it.
      */
     private Thread thread(Runnable task) {
         if (full.get()) {
@@ -56,15 +56,14 @@ class ThreadSchedulerTest {
             CountDownLatch begun = new CountDownLatch(1);
             CountDownLatch end = new CountDownLatch(1);
             CountDownLatch next = new CountDownLatch(1);
-            scheduler.execute(
-                    () -> {
-                        begun.countDown();
-                        try {
-                            end.await();
-                        } catch (InterruptedException e) {
-                            Thread.currentThread().interrupt();
-                        }
-                    });
+            scheduler.execute(() -> {
+                begun.countDown();
+                try {
+                    end.await();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
             await(begun);
             full.set(true);
             scheduler.execute(next::countDown);

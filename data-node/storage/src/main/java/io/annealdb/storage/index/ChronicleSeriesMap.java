@@ -30,7 +30,7 @@ final class ChronicleSeriesMap implements SeriesMap {
 
     private static final int HASH_BYTES = 16;
 
-    /** It asks for a flag that Java 17 does not know; held, so that the level stays. */
+    /** It asks for a flag that Java does not know; held, so that the level stays. */
     private static final Logger FLAG_ADVICE =
             Logger.getLogger(
                     "net.openhft.chronicle.core.internal.cleaner"

@@ -1,7 +1,7 @@
 package io.annealdb.transfer.influx;
 
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.annealdb.points.FieldType;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -216,9 +216,9 @@ final class TsmBlock {
         in.get();
         byte[] packed = new byte[in.remaining()];
         in.get(packed);
-        int length = SnappyDecompressor.getUncompressedLength(packed, 0);
+        int length = new SnappyJavaDecompressor().getUncompressedLength(packed, 0);
         byte[] unpacked = new byte[length];
-        new SnappyDecompressor().decompress(packed, 0, packed.length, unpacked, 0, length);
+        new SnappyJavaDecompressor().decompress(packed, 0, packed.length, unpacked, 0, length);
         ByteBuffer all = ByteBuffer.wrap(unpacked);
         if (texts.length < size) {
             texts = new byte[size][];

@@ -1,7 +1,7 @@
 package io.annealdb.transfer.influx;
 
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.annealdb.points.FieldType;
 import io.annealdb.transfer.lines.ReadObserver;
 import java.io.BufferedInputStream;
@@ -77,8 +77,9 @@ final class WalFiles implements FieldSource {
             }
             byte[] packed = new byte[in.readInt()];
             in.readFully(packed);
-            byte[] unpacked = new byte[SnappyDecompressor.getUncompressedLength(packed, 0)];
-            new SnappyDecompressor()
+            byte[] unpacked =
+                    new byte[new SnappyJavaDecompressor().getUncompressedLength(packed, 0)];
+            new SnappyJavaDecompressor()
                     .decompress(packed, 0, packed.length, unpacked, 0, unpacked.length);
             ByteBuffer entry = ByteBuffer.wrap(unpacked);
             switch (kind) {

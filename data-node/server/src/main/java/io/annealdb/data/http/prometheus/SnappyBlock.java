@@ -1,9 +1,9 @@
 package io.annealdb.data.http.prometheus;
 
 import com.google.protobuf.CodedOutputStream;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.snappy.SnappyCompressor;
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.annealdb.data.http.answer.DocumentBytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,12 +19,13 @@ final class SnappyBlock {
      */
     static byte[] unpack(byte[] packed, int length, int bytesMax) {
         try {
-            int unpacked = SnappyDecompressor.getUncompressedLength(packed, 0);
+            int unpacked = new SnappyJavaDecompressor().getUncompressedLength(packed, 0);
             if (unpacked > bytesMax) {
                 throw new MessageTooLargeException();
             }
             byte[] out = new byte[unpacked];
-            int written = new SnappyDecompressor().decompress(packed, 0, length, out, 0, unpacked);
+            int written =
+                    new SnappyJavaDecompressor().decompress(packed, 0, length, out, 0, unpacked);
             if (written == unpacked) {
                 return out;
             }
@@ -39,17 +40,16 @@ final class SnappyBlock {
      * the elements of several blocks make one.
      */
     static void pack(DocumentBytes message, OutputStream out) throws IOException {
-        SnappyCompressor compressor = new SnappyCompressor();
+        SnappyJavaCompressor compressor = new SnappyJavaCompressor();
         int largest = Math.min(message.size(), DocumentBytes.PAGE_BYTES);
         byte[] packed = new byte[compressor.maxCompressedLength(largest)];
         CodedOutputStream length = CodedOutputStream.newInstance(packed);
         length.writeUInt32NoTag(message.size());
         out.write(packed, 0, length.getTotalBytesWritten());
-        message.moveTo(
-                (page, count) -> {
-                    int end = compressor.compress(page, 0, count, packed, 0, packed.length);
-                    int elements = CodedOutputStream.computeUInt32SizeNoTag(count);
-                    out.write(packed, elements, end - elements);
-                });
+        message.moveTo((page, count) -> {
+            int end = compressor.compress(page, 0, count, packed, 0, packed.length);
+            int elements = CodedOutputStream.computeUInt32SizeNoTag(count);
+            out.write(packed, elements, end - elements);
+        });
     }
 }
